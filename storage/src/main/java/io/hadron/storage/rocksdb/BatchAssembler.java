@@ -300,6 +300,7 @@ final class BatchAssembler implements AutoCloseable {
             return refuse(
                     Reason.BAD_CUT, op, "cut at " + op.newEnd() + ", low mark " + log.lowMark);
         }
+        long formerEnd = log.endPosition;
         try (LogCursor cursor = LogCursor.ofPositions(engine, op.group(), log.lowMark, log.end)) {
             if (cursor.seekBefore(op.newEnd())) {
                 log.end = cursor.lastOffset() + 1;
@@ -316,6 +317,7 @@ final class BatchAssembler implements AutoCloseable {
                 log.maxTimestampMs = Long.MIN_VALUE;
             }
         }
+        log.removedBytes += formerEnd - log.endPosition;
         batch.deleteRange(
                 engine.log(),
                 Keys.logSeek(op.group(), op.newEnd()),
@@ -348,7 +350,7 @@ final class BatchAssembler implements AutoCloseable {
         batch.deleteRange(engine.log(), from, to);
         batch.deleteRange(engine.state(), from, to);
         batch.delete(engine.meta(), from);
-        log.droppedBytes = log.endPosition - log.lowPosition;
+        log.removedBytes += log.endPosition - log.deletedPosition;
         log.emptyAt(0);
         log.lowMoved = false;
         log.maxTimestampMs = Long.MIN_VALUE;

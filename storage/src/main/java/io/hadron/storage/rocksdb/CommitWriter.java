@@ -261,7 +261,7 @@ final class CommitWriter {
                 findLowPosition(log);
             }
             log.publish();
-            reclaimer.trimmed(log);
+            reclaimer.changed(log);
         }
         for (StoredLog log : assembler.dropped()) {
             if (!log.registered) {

@@ -1,11 +1,11 @@
 package io.hadron.storage.rocksdb;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -67,19 +67,25 @@ final class Reclaimer {
     private final Faults faults;
     private final Thread thread;
 
-    /** Control groups whose logs have batches to delete below the low mark. */
-    private final Set<Long> trims = ConcurrentHashMap.newKeySet();
+    /**
+     * Batches of a control group that its log no longer contains.
+     *
+     * @param withState true if the state of the control group was deleted too
+     */
+    private record Deletion(long group, long bytes, boolean withState) {}
 
-    /** Deleted control groups. */
-    private final Set<Long> drops = ConcurrentHashMap.newKeySet();
+    private final BlockingQueue<Deletion> scheduled = new LinkedBlockingQueue<>();
 
     /**
      * Total size of the batches below the low marks that are still in the database. Writer thread.
      */
     private long waiting;
 
-    /** Bytes deleted since the last compaction. */
-    private final LongAdder deletedBytes = new LongAdder();
+    /**
+     * Bytes deleted since the last compaction. They count only once their keys are deleted: an
+     * earlier compaction would reset the count and free nothing. Reclaimer thread.
+     */
+    private long deletedBytes;
 
     private final NativeScope scope = new NativeScope();
 
@@ -108,7 +114,7 @@ final class Reclaimer {
     void start(CommitWriter deleter, PayloadReclaimer files) {
         writer = deleter;
         payloads = files;
-        logs.forEach(this::trimmed); // the writer has not started
+        logs.forEach(this::changed); // the writer has not started
         thread.start();
     }
 
@@ -122,10 +128,14 @@ final class Reclaimer {
     }
 
     /**
-     * Schedules the deletion of a log's batches below its low mark if they are large enough. Writer
-     * thread.
+     * Counts the batches that a commit has removed from a log. Schedules the deletion of the
+     * batches below the low mark if they are large enough. Writer thread.
      */
-    void trimmed(StoredLog log) {
+    void changed(StoredLog log) {
+        if (log.removedBytes > 0) {
+            schedule(new Deletion(log.group, log.removedBytes, false));
+            log.removedBytes = 0;
+        }
         long dead = log.lowPosition - log.deletedPosition;
         waiting += dead - log.countedDead;
         log.countedDead = dead;
@@ -144,16 +154,17 @@ final class Reclaimer {
         log.countedDead = 0;
         log.deletedPosition = log.lowPosition;
         if (dead > 0) {
-            deletedBytes.add(dead);
-            trims.add(log.group);
-            LockSupport.unpark(thread);
+            schedule(new Deletion(log.group, dead, false));
         }
     }
 
     /** Records that a log was deleted for good. Writer thread. */
     void dropped(StoredLog log) {
-        deletedBytes.add(log.droppedBytes);
-        drops.add(log.group);
+        schedule(new Deletion(log.group, 0, true));
+    }
+
+    private void schedule(Deletion deletion) {
+        scheduled.add(deletion);
         LockSupport.unpark(thread);
     }
 
@@ -161,7 +172,7 @@ final class Reclaimer {
         CommitWriter deleter = Objects.requireNonNull(writer);
         PayloadReclaimer files = Objects.requireNonNull(payloads);
         try {
-            deletedBytes.add(leftBefore(files));
+            deletedBytes = leftBefore(files);
             boolean worked = true;
             while (!stopping && faults.first() == null) {
                 if (worked) {
@@ -193,19 +204,15 @@ final class Reclaimer {
 
     private boolean deleteTrimmed(CommitWriter deleter)
             throws RocksDBException, InterruptedException {
-        List<Long> trimmed = List.copyOf(trims);
-        List<Long> dropped = List.copyOf(drops);
-        if (trimmed.isEmpty() && dropped.isEmpty()) {
+        List<Deletion> deletions = new ArrayList<>();
+        if (scheduled.drainTo(deletions) == 0) {
             return false;
         }
-        // Removed before the deletion, so that later trims schedule another one.
-        trimmed.forEach(trims::remove);
-        dropped.forEach(drops::remove);
-        TrimmedKeys keys = new TrimmedKeys(trimmed);
+        var keys = new TrimmedKeys(deletions.stream().map(Deletion::group).distinct().toList());
         deleter.submit(keys);
         keys.await();
-        for (long group : dropped) {
-            deletedBytes.add(stateBytes(group));
+        for (Deletion done : deletions) {
+            deletedBytes += done.bytes() + (done.withState() ? stateBytes(done.group()) : 0);
         }
         return true;
     }
@@ -224,11 +231,10 @@ final class Reclaimer {
 
     private void sweep(PayloadReclaimer files)
             throws RocksDBException, IOException, InterruptedException {
-        long deleted = deletedBytes.sum();
-        if (stopping || deleted < Math.max(SWEEP_BYTES, (long) (liveBytes() * SWEEP_SHARE))) {
+        if (stopping || deletedBytes < Math.max(SWEEP_BYTES, (long) (liveBytes() * SWEEP_SHARE))) {
             return;
         }
-        deletedBytes.add(-deleted);
+        deletedBytes = 0;
         engine.flushMemtables();
         compact(engine.log(), sinking);
         if (!stopping && engine.db().getLongProperty(engine.state(), TABLES) >= SWEEP_BYTES) {

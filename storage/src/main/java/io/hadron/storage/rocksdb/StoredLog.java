@@ -33,8 +33,12 @@ final class StoredLog {
     /** The part of these later deletions that the {@link Reclaimer} has counted. */
     long countedDead;
 
-    /** Size of the log before it was deleted for good. */
-    long droppedBytes;
+    /**
+     * Size of the batches that were cut off or deleted with the log, until the {@link Reclaimer}
+     * has counted them. A refused write may leave it too high, which only brings a compaction
+     * forward.
+     */
+    long removedBytes;
 
     /** Whether {@link #lowPosition} must be found again because the low mark has moved. */
     boolean lowMoved;

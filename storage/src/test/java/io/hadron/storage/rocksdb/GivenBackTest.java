@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +118,36 @@ class GivenBackTest {
             }
             awaitUsed(3 * NOT_WORTH_IT);
             assertThat(Fixture.problems(store, KEPT)).isEmpty();
+        }
+    }
+
+    /** The first compaction of the new process runs before the trimmed keys are deleted. */
+    @Test
+    void aLogThatWasTrimmedJustBeforeAKill() throws Exception {
+        Fixture killed;
+        try (RocksStore store = fixture.create()) {
+            fill(store, List.of(2L), 80 * Fixture.MIB, 8000);
+            // The completion runs on the writer's thread, so the writer deletes nothing meanwhile.
+            var copy = new FutureTask<>(() -> fixture.killedCopy(dir.resolve("killed")));
+            StoreOp trim = new StoreOp.TrimPrefix(2, store.bounds(2).end());
+            store.submit(new StoreWrite(List.of(trim), copy::run));
+            killed = copy.get();
+        }
+        fixture = killed;
+        try (RocksStore store = Fixture.store(fixture.reopen())) {
+            awaitUsed(NOT_WORTH_IT);
+            assertThat(Fixture.problems(store, KEPT)).isEmpty();
+        }
+    }
+
+    @Test
+    void theEndOfALogThatWasCutOff() throws Exception {
+        try (RocksStore store = fixture.create()) {
+            fill(store, List.of(2L), 80 * Fixture.MIB, 8000);
+            fixture.write(store, new StoreOp.TruncateSuffix(2, 10));
+            awaitUsed(NOT_WORTH_IT);
+            assertThat(store.bounds(2).end()).isEqualTo(10);
+            assertThat(Fixture.problems(store, 2)).isEmpty();
         }
     }
 
