@@ -75,7 +75,9 @@
     <!-- JVM flags of Java 24 and newer: native libraries load, and sun.misc.Unsafe is used, without a warning. -->
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading</test.jvm.flags>
     <test.jvm.heap>-Xmx768m -XX:+UseSerialGC</test.jvm.heap>
-    <test.argLine>${test.jvm.flags} ${test.jvm.heap} -ea -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.argLine>
+    <!-- Most tests end before the optimizing compiler pays off. Modules whose tests compute for long set 4. -->
+    <test.jvm.tier>1</test.jvm.tier>
+    <test.argLine>${test.jvm.flags} ${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} -ea -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.argLine>
   </properties>
 
   <dependencyManagement>

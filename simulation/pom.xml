@@ -12,6 +12,10 @@
   <name>Hadron simulation</name>
   <description>The whole cluster in one thread, in a hostile world</description>
 
+  <properties>
+    <test.jvm.tier>4</test.jvm.tier>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hadron</groupId>
