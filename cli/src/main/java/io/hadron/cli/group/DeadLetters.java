@@ -19,6 +19,7 @@ final class DeadLetters {
     static final String ATTEMPTS = PREFIX + "attempts";
     static final String CAUSE = PREFIX + "cause";
     static final String REASON = PREFIX + "reason";
+    static final String TIMESTAMP = PREFIX + "timestamp";
 
     /**
      * Header of a record that was sent back: the stream, partition and offset of its dead letter.
@@ -26,7 +27,7 @@ final class DeadLetters {
     static final String REDRIVEN_FROM = "hadron-redriven-from";
 
     private static final Set<String> OWN =
-            Set.of(STREAM, PARTITION, OFFSET, GROUP, ATTEMPTS, CAUSE, REASON);
+            Set.of(STREAM, PARTITION, OFFSET, GROUP, ATTEMPTS, CAUSE, REASON, TIMESTAMP);
 
     private DeadLetters() {}
 
@@ -44,6 +45,14 @@ final class DeadLetters {
         return origin.equals(group) || origin.equals(group.substring(group.indexOf('/') + 1));
     }
 
+    /**
+     * Returns the timestamp of the original. A letter without the header has kept that timestamp.
+     */
+    static long originalTimestamp(Message letter) {
+        long named = number(letter, TIMESTAMP);
+        return named < 0 ? letter.timestamp() : named;
+    }
+
     static ObjectNode json(Message message, RecordJson records) {
         ObjectNode record = records.of(message);
         ObjectNode node =
@@ -56,7 +65,8 @@ final class DeadLetters {
                 .put("stream", text(message, STREAM))
                 .put("partition", number(message, PARTITION))
                 .put("offset", number(message, OFFSET))
-                .put("group", text(message, GROUP));
+                .put("group", text(message, GROUP))
+                .put("timestamp", originalTimestamp(message));
         node.put("attempts", number(message, ATTEMPTS))
                 .put("cause", text(message, CAUSE))
                 .put("reason", text(message, REASON));

@@ -61,7 +61,7 @@ final class Originals {
             // If the stream was deleted and created again, the offset belongs to another message.
             return found != null
                             && found.offset() == Long.parseLong(offset)
-                            && found.timestamp() == letter.timestamp()
+                            && found.timestamp() == DeadLetters.originalTimestamp(letter)
                     ? found
                     : null;
         } catch (NumberFormatException e) {

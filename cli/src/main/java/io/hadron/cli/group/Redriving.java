@@ -167,7 +167,8 @@ final class Redriving {
         }
         try {
             if (letter.attempt() > 1
-                    && sentBefore.contains(stream, nameOf(letter), letter.timestamp())) {
+                    && sentBefore.contains(
+                            stream, nameOf(letter), DeadLetters.originalTimestamp(letter))) {
                 return null;
             }
             return publishers

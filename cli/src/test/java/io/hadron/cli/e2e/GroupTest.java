@@ -18,6 +18,8 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands on consumer groups and dead letters. */
 @Tag("e2e")
@@ -349,5 +351,37 @@ class GroupTest {
     private static int value(CliRun run) {
         assertThat(run.lines()).as(run.err()).isNotEmpty();
         return run.lines().getFirst().path("value").asInt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRetentionTimeOfADeadLetterStartsWhenItIsMade(boolean deletesByAge) {
+        String namespace = NODE.namespaceWithOrders();
+        NODE.apply(
+                "{kind: Stream, metadata: {namespace: %s, name: dead}, spec: {%s}}"
+                        .formatted(namespace, deletesByAge ? "retention: {time: 1h}" : ""));
+        group(namespace, ", deadLetter: dead");
+        long begun = System.currentTimeMillis();
+        long old = begun - Duration.ofDays(1).toMillis();
+        try (HadronClient client = NODE.client();
+                Publisher publisher = client.publisher(namespace + "/orders")) {
+            publisher.publish(Event.record("k", "good"));
+            publisher.publish(Event.record("k", "bad").timestamp(old));
+        }
+        rejectTheBadOne(namespace + "/orders");
+        JsonNode letter =
+                Awaitility.await()
+                        .atMost(Duration.ofSeconds(60))
+                        .until(
+                                () -> NODE.run("dlq", "show", namespace + "/billing").lines(),
+                                letters -> !letters.isEmpty())
+                        .getFirst();
+        assertThat(letter.path("origin").path("timestamp").asLong()).isEqualTo(old);
+        assertThat(letter.path("headers")).isEmpty();
+        if (deletesByAge) {
+            assertThat(letter.path("timestamp").asLong()).isGreaterThanOrEqualTo(begun);
+        } else {
+            assertThat(letter.path("timestamp").asLong()).isEqualTo(old);
+        }
     }
 }

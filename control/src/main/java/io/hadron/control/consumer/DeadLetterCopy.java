@@ -22,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the copy of a message for a dead-letter stream: the original key, value and headers, and
  * additional headers that name the origin and the cause.
+ *
+ * @param restamped true if the copy gets the present time. A target that deletes by age would
+ *     delete the copy of an old message at once
  */
-record DeadLetterCopy(PartitionPlace place, String group, DeadLetterOrigin origin, Cut cut) {
+record DeadLetterCopy(
+        PartitionPlace place, String group, DeadLetterOrigin origin, Cut cut, boolean restamped) {
     static final String STREAM = "hadron-dl-stream";
     static final String PARTITION = "hadron-dl-partition";
     static final String OFFSET = "hadron-dl-offset";
@@ -31,6 +35,7 @@ record DeadLetterCopy(PartitionPlace place, String group, DeadLetterOrigin origi
     static final String ATTEMPTS = "hadron-dl-attempts";
     static final String CAUSE = "hadron-dl-cause";
     static final String REASON = "hadron-dl-reason";
+    static final String TIMESTAMP = "hadron-dl-timestamp";
     static final String LOST = "hadron-dl-lost";
     static final String TRUNCATED = "hadron-dl-truncated";
 
@@ -83,7 +88,8 @@ record DeadLetterCopy(PartitionPlace place, String group, DeadLetterOrigin origi
                     original == null || cut.compareTo(Cut.ALL) >= 0 ? null : original.copyKey();
             byte[] value =
                     original == null || cut.compareTo(Cut.VALUE) >= 0 ? null : original.copyValue();
-            long timestamp = original == null ? nowMs : Math.max(0, original.timestamp());
+            long timestamp =
+                    original == null || restamped ? nowMs : Math.max(0, original.timestamp());
             long room =
                     BatchBuilder.singleRecordBound(
                             key == null ? 0 : key.length,
@@ -148,6 +154,9 @@ record DeadLetterCopy(PartitionPlace place, String group, DeadLetterOrigin origi
         headers.add(text(CAUSE, origin.cause().name()));
         if (!origin.reason().isEmpty()) {
             headers.add(text(REASON, origin.reason()));
+        }
+        if (original != null && restamped) {
+            headers.add(text(TIMESTAMP, Long.toString(original.timestamp())));
         }
         if (original == null) {
             headers.add(text(LOST, "retention removed the record before it was copied"));

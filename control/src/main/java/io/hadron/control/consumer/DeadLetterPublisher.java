@@ -146,7 +146,8 @@ final class DeadLetterPublisher {
                                     partition.place(),
                                     services.groupName().apply(letter.group()),
                                     letter.origin(),
-                                    queue.cut())
+                                    queue.cut(),
+                                    services.route().deletesByAge(letter.target()))
                             .make(producer, source, services.buffers(), now);
         } catch (OutOfBuffersException e) {
             later(letter, Failures.of(ErrorCode.OVERLOADED, String.valueOf(e.getMessage())));

@@ -13,4 +13,7 @@ public interface DeadLetterRoute {
 
     /** Whether the target stream was deleted, so that no copy can be made. */
     boolean isGone(DeadLetterTarget target);
+
+    /** Whether the target stream deletes records by their timestamps. */
+    boolean deletesByAge(DeadLetterTarget target);
 }

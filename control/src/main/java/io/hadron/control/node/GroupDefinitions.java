@@ -171,4 +171,10 @@ public final class GroupDefinitions implements GroupDirectory {
     public boolean isGone(DeadLetterTarget target) {
         return metadata.get().stream(target.stream()) == null;
     }
+
+    @Override
+    public boolean deletesByAge(DeadLetterTarget target) {
+        var stream = metadata.get().stream(target.stream());
+        return stream != null && stream.spec().retention().time() != null;
+    }
 }

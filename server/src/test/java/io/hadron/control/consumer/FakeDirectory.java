@@ -58,4 +58,9 @@ final class FakeDirectory implements GroupDirectory {
     public boolean isGone(DeadLetterTarget target) {
         return false;
     }
+
+    @Override
+    public boolean deletesByAge(DeadLetterTarget target) {
+        return false;
+    }
 }

@@ -39,4 +39,9 @@ final class NowhereDirectory implements GroupDirectory {
     public boolean isGone(DeadLetterTarget target) {
         return true;
     }
+
+    @Override
+    public boolean deletesByAge(DeadLetterTarget target) {
+        return false;
+    }
 }

@@ -101,6 +101,11 @@ public record LetterSabotage(GroupDirectory directory, PlantedBug bug, Life life
     }
 
     @Override
+    public boolean deletesByAge(DeadLetterTarget target) {
+        return directory.deletesByAge(target);
+    }
+
+    @Override
     public boolean exists(ObjectId group) {
         return directory.exists(group);
     }
