@@ -84,16 +84,16 @@ record DeadLetterCopy(
         try (BatchCodec codec = new BatchCodec()) {
             RecordView original = source == null ? null : find(source, origin.offset(), codec);
             List<RecordHeader> headers = headers(original);
-            byte[] key =
-                    original == null || cut.compareTo(Cut.ALL) >= 0 ? null : original.copyKey();
-            byte[] value =
-                    original == null || cut.compareTo(Cut.VALUE) >= 0 ? null : original.copyValue();
+            ByteBuffer key =
+                    original == null || cut.compareTo(Cut.ALL) >= 0 ? null : original.key();
+            ByteBuffer value =
+                    original == null || cut.compareTo(Cut.VALUE) >= 0 ? null : original.value();
             long timestamp =
                     original == null || restamped ? nowMs : Math.max(0, original.timestamp());
             long room =
                     BatchBuilder.singleRecordBound(
-                            key == null ? 0 : key.length,
-                            value == null ? 0 : value.length,
+                            key == null ? 0 : key.remaining(),
+                            value == null ? 0 : value.remaining(),
                             headers);
             Payload payload = buffers.allocate(Math.toIntExact(room));
             BatchBuilder builder = new BatchBuilder(codec).begin(payload.bytes());
