@@ -109,4 +109,33 @@ class OneBadRecordTest {
         }
         assertThat(broker.values("shop/one", 0)).containsExactly("0");
     }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = OnProduce.class,
+            names = {"APPLY", "RECORD_TOO_LARGE"})
+    void anErrorInACallbackHoldsUpNoOtherRecord(OnProduce answer) {
+        broker.onProduce = batch -> answer;
+        ReceiptCallback broken =
+                ReceiptCallback.of(
+                        "shop/one",
+                        receipt -> {
+                            throw new AssertionError(receipt);
+                        },
+                        error -> {
+                            throw new AssertionError(error);
+                        });
+        try (Publisher publisher = client.publisher("shop/one", inCompany(Compression.NONE))) {
+            List<CompletableFuture<Receipt>> others = new ArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                publisher.publish(Event.record("k", "broken"), broken);
+                others.add(publisher.publishAsync(Event.record("k", "other")));
+            }
+            for (CompletableFuture<Receipt> other : others) {
+                assertThat(other.handle((receipt, error) -> error == null))
+                        .succeedsWithin(Duration.ofSeconds(30))
+                        .isEqualTo(answer == OnProduce.APPLY);
+            }
+        }
+    }
 }

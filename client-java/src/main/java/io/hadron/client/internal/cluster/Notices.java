@@ -18,7 +18,7 @@ public final class Notices {
     public void tell(String text) {
         try {
             listener.notice(text);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             LOG.error("the notice listener failed for the notice: {}", text, e);
         }
     }

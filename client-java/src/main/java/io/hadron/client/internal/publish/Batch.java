@@ -248,7 +248,7 @@ final class Batch {
         for (int i = 0; i < count; i++) {
             try {
                 callbacks[i].published(partition, baseOffset + i, duplicate);
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
                 LOG.error("a receipt callback failed", e);
             }
         }
@@ -260,7 +260,7 @@ final class Batch {
         for (int i = 0; i < count; i++) {
             try {
                 callbacks[i].failed(error);
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
                 LOG.error("a receipt callback failed", e);
             }
         }

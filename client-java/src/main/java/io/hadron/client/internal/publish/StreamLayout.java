@@ -158,7 +158,7 @@ final class StreamLayout {
         try {
             int chosen = loop.options().partitioner().partition(event, partitions);
             return chosen == Partitioner.ANY ? 0 : chosen;
-        } catch (RuntimeException e) { // a failing partitioner fails only this record
+        } catch (Throwable e) { // a failing partitioner fails only this record
             LOG.error("the partitioner failed for a record to {}", loop.stream(), e);
             return -1;
         }
