@@ -27,8 +27,8 @@ public interface Subscription extends AutoCloseable {
      * Stops the subscription: waits up to 60 seconds for running handlers, sends their settlements,
      * returns the other messages to the group and leaves it.
      *
-     * <p>On a thread of the client, the call returns at once and closing continues in the
-     * background.
+     * <p>In a handler of this subscription or on a thread of the client, the call returns at once
+     * and closing continues in the background.
      */
     @Override
     void close();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.ServiceConfigurationError;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
@@ -124,6 +125,24 @@ class HandlerFailureTest {
         }
         try (Consumer other = client.subscription("shop/one").group("billing").open()) {
             assertThat(other.poll(SOON)).as("what it held went back").isNotNull();
+        }
+    }
+
+    @Test
+    void aHandlerMayCloseItsSubscription() throws InterruptedException {
+        CompletableFuture<Subscription> own = new CompletableFuture<>();
+        own.complete(
+                subscribe(
+                        Map.of(
+                                "v0",
+                                d -> {
+                                    own.join().close();
+                                    return Outcome.ack();
+                                })));
+        assertThat(own.join().await(SOON)).isTrue();
+        assertThat(errors).isEmpty();
+        try (Consumer other = client.subscription("shop/one").group("billing").open()) {
+            assertThat(other.poll(SOON).valueText()).isEqualTo("v1");
         }
     }
 }

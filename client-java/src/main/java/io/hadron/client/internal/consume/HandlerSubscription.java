@@ -7,6 +7,8 @@ import io.hadron.client.Outcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.internal.cluster.Calls;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -20,6 +22,7 @@ final class HandlerSubscription implements Subscription {
     private static final long CLOSE_SECONDS = 60;
     private static final Duration STEP = Duration.ofMinutes(10);
 
+    private final Set<Thread> workerThreads = ConcurrentHashMap.newKeySet();
     private final GroupConsumer consumer;
     private final Handler handler;
     private final CountDownLatch running;
@@ -47,6 +50,7 @@ final class HandlerSubscription implements Subscription {
     }
 
     private void work() {
+        workerThreads.add(Thread.currentThread());
         try {
             while (!stopping) {
                 Delivery delivery = consumer.poll(STEP);
@@ -132,7 +136,7 @@ final class HandlerSubscription implements Subscription {
     public void close() {
         stopping = true;
         consumer.stopTaking();
-        if (consumer.lane().onClientThread()) {
+        if (consumer.lane().onClientThread() || workerThreads.contains(Thread.currentThread())) {
             // Running handlers may need this thread.
             new Thread(this::leave, "hadron-subscription-close").start();
         } else {
