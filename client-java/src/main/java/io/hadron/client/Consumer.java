@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>At most {@code maxInFlight} deliveries are unsettled at once. After that, polling waits until
  * the application settles one.
+ *
+ * <p>The group confirms a repeated delivery before the application gets it. A poll waits up to one
+ * second for that confirmation, even if its timeout is shorter.
  */
 public interface Consumer extends AutoCloseable, Iterable<Delivery> {
     /**

@@ -151,4 +151,36 @@ class AttemptsTest {
                     .isEqualTo(2);
         }
     }
+
+    /** A poll that returns nothing must not count an attempt: the consumer may close after it. */
+    @Test
+    void aPollWithoutWaitingCountsOnlyTheMessageThatItReturns() {
+        try (HadronClient client = HadronClient.connect(NODE.url())) {
+            String namespace = group(client, 1, "");
+            try (Consumer first = client.subscription(namespace + "/work").group("team").open()) {
+                assertThat(first.poll(LONG)).isNotNull();
+            }
+            int attempt =
+                    Awaitility.await()
+                            .atMost(LONG)
+                            .until(() -> pollOnce(client, namespace), seen -> seen > 0);
+            assertThat(attempt).isEqualTo(2);
+        }
+    }
+
+    /** Polls a new consumer after the hand-out. Returns the attempt; 0 = no message. */
+    private static int pollOnce(HadronClient client, String namespace) {
+        try (Consumer consumer = client.subscription(namespace + "/work").group("team").open()) {
+            Awaitility.await()
+                    .atMost(LONG)
+                    .until(() ->
+                            NODE.run("group", "describe", namespace + "/team")
+                                            .json()
+                                            .path("inFlight")
+                                            .asInt()
+                                    == 1);
+            Delivery delivery = consumer.poll(Duration.ZERO);
+            return delivery == null ? 0 : delivery.attempt();
+        }
+    }
 }

@@ -23,6 +23,8 @@ final class GroupDelivery extends ReceivedMessage implements Delivery {
     /** The group's answer to {@link #askPermission}, once asked. */
     private @Nullable CompletableFuture<Void> permission;
 
+    private long askedNanos;
+
     GroupDelivery(Push push, int leaderEpoch, RecordView record, int attempt) {
         super(push.session().source(), leaderEpoch, record);
         this.push = push;
@@ -38,9 +40,15 @@ final class GroupDelivery extends ReceivedMessage implements Delivery {
      */
     @Nullable CompletableFuture<Void> askPermission() {
         if (permission == null && push.session().mustConfirm(push)) {
+            askedNanos = System.nanoTime();
             permission = push.session().takeDurably(push, offset());
         }
         return permission;
+    }
+
+    /** Returns the time of the question to the group, as {@link System#nanoTime}. */
+    long askedNanos() {
+        return askedNanos;
     }
 
     /** Returns true for the first caller, which may settle the message. */

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * first. Any thread.
  */
 final class Taking {
+    /**
+     * Shortest wait for the group's answer, even if the poll's time is over. The question counts as
+     * an attempt, so the application should get the message before it can close the consumer.
+     */
+    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Inbox inbox;
 
     Taking(Inbox inbox) {
@@ -39,7 +45,7 @@ final class Taking {
                 next.push().session().reportTakes();
                 return next;
             }
-            switch (await(next, permission, deadlineNanos)) {
+            switch (await(next, permission, answerDeadline(next, deadlineNanos))) {
                 case YES -> {
                     return next;
                 }
@@ -88,7 +94,9 @@ final class Taking {
         try {
             for (GroupDelivery each : found) {
                 CompletableFuture<Void> permission = each.askPermission();
-                switch (permission == null ? Answer.YES : await(each, permission, deadlineNanos)) {
+                switch (permission == null
+                        ? Answer.YES
+                        : await(each, permission, answerDeadline(each, deadlineNanos))) {
                     case YES -> given.add(each);
                     case NO -> {}
                     case LATER -> later.add(each);
@@ -98,6 +106,11 @@ final class Taking {
             inbox.putBack(later);
         }
         return given;
+    }
+
+    private static long answerDeadline(GroupDelivery asked, long pollDeadlineNanos) {
+        long earliest = asked.askedNanos() + ANSWER_NANOS;
+        return pollDeadlineNanos - earliest > 0 ? pollDeadlineNanos : earliest;
     }
 
     private enum Answer {
