@@ -211,4 +211,15 @@ class NoticeTest {
             assertThat(notices.get(0)).contains("shop/one", "PT1H", "deleted");
         }
     }
+
+    @Test
+    void aCorrectedTimestampDoesNotHideThatARecordWillNotStay() {
+        broker.retention = Duration.ofHours(1);
+        try (Publisher publisher = client.publisher("shop/one")) {
+            publisher.publish(Event.record("k", "unset clock").timestamp(0));
+            publisher.publish(Event.record("k", "old, in seconds").timestamp(1_600_000_000));
+            assertThat(notices).hasSize(2);
+            assertThat(notices.get(1)).contains("2020-09-13", "deleted");
+        }
+    }
 }

@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link Publisher} for the application's threads. */
 public final class StreamPublisher implements Publisher {
@@ -43,6 +42,7 @@ public final class StreamPublisher implements Publisher {
     private final Runnable onClose;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final NowAndThen expired = new NowAndThen();
+    private final NowAndThen corrected = new NowAndThen();
     private volatile int sticky;
     private volatile boolean closed;
 
@@ -143,20 +143,22 @@ public final class StreamPublisher implements Publisher {
             return given;
         }
         long meant = problem == null ? given : RecordTime.meantBy(given, now);
-        if (expired.isDue(now)) {
-            loop.lane().notices().tell("publishing to " + name + ": " + age(problem, meant, given));
+        if (meant != given && corrected.isDue(now)) {
+            tell(problem + ". The record is published as one of " + Instant.ofEpochMilli(meant));
+        }
+        if (now - meant > retention && expired.isDue(now)) {
+            tell(
+                    "a record of "
+                            + Instant.ofEpochMilli(meant)
+                            + " is older than the stream keeps records ("
+                            + Duration.ofMillis(retention)
+                            + "), so it is deleted soon after it is published");
         }
         return meant;
     }
 
-    private String age(@Nullable String problem, long meant, long given) {
-        return meant == given
-                ? "a record of "
-                        + Instant.ofEpochMilli(given)
-                        + " is older than the stream keeps records ("
-                        + Duration.ofMillis(layout.limits().retentionMs())
-                        + "), so it is deleted soon after it is published"
-                : problem + ". The record is published as one of " + Instant.ofEpochMilli(meant);
+    private void tell(String notice) {
+        loop.lane().notices().tell("publishing to " + name + ": " + notice);
     }
 
     /** Adds a record to a batch. Returns false if the caller must choose the partition again. */
