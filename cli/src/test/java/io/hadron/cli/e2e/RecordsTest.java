@@ -283,4 +283,16 @@ class RecordsTest {
                 .contains("@1767225600 or 2026-01-01T00:00:00Z")
                 .contains("an offset");
     }
+
+    @Test
+    void aValueOfExactlyTheLargestSizeIsAccepted() {
+        String namespace = NODE.namespace();
+        NODE.apply(
+                "{kind: Stream, metadata: {namespace: %s, name: s}, spec: {maxRecordSize: 1KiB}}"
+                        .formatted(namespace));
+        CliRun fits = NODE.run("pub", namespace + "/s", "x".repeat(1024));
+        assertThat(fits.code()).as(fits.err()).isZero();
+        assertThat(NODE.run("pub", namespace + "/s", "x".repeat(1025)).err())
+                .contains("RECORD_TOO_LARGE");
+    }
 }

@@ -15,7 +15,6 @@ import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.publish.PartitionQueue.Choice;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
-import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordTime;
 import java.time.Duration;
@@ -267,7 +266,8 @@ public final class StreamPublisher implements Publisher {
 
     private int checkedSize(int keyBytes, int valueBytes, List<RecordHeader> headers) {
         long bound = BatchBuilder.singleRecordBound(keyBytes, valueBytes, headers);
-        long record = bound - RecordBatchLayout.HEADER_SIZE;
+        // Nodes allow for the fixed part of the encoding on top of the limit.
+        long record = bound - BatchBuilder.singleRecordBound(0, 0, List.of());
         if (record > layout.limits().maxRecordBytes()) {
             throw refused(
                     ErrorCode.RECORD_TOO_LARGE,
