@@ -3,9 +3,11 @@ package io.hadron.cli.data;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.output.Json;
 import io.hadron.cli.session.Spelling;
 import io.hadron.client.Event;
+import io.hadron.core.model.DurationText;
 import io.hadron.core.model.TimeText;
 import io.hadron.proto.batch.RecordHeader;
 import java.io.IOException;
@@ -161,7 +163,10 @@ final class EventJson {
             event = event.header(header.key(), header.value());
         }
         long timestamp = timestamp();
-        return timestamp < 0 ? event : event.timestamp(timestamp);
+        if (timestamp < Event.NOW) {
+            throw new IllegalArgumentException("the timestamp is before 1970");
+        }
+        return timestamp == Event.NOW ? event : event.timestamp(timestamp);
     }
 
     /**
@@ -175,8 +180,19 @@ final class EventJson {
             return bytes("value");
         }
         String embedded = value.isText() ? Json.quoted(value.text()) : value.text();
-        boolean same = exact.isText() && Json.parse(exact.text()).equals(Json.parse(embedded));
+        boolean same =
+                exact.isText()
+                        && Json.parse(exact.text())
+                                .equals(EventJson::compareByValue, Json.parse(embedded));
         return utf8("value", same ? exact.text() : embedded);
+    }
+
+    /** Returns 0 for equal values. Embedding may change the spelling of a number. */
+    private static int compareByValue(JsonNode a, JsonNode b) {
+        if (a.isNumber() && b.isNumber()) {
+            return a.decimalValue().compareTo(b.decimalValue());
+        }
+        return a.equals(b) ? 0 : 1;
     }
 
     private byte @Nullable [] bytes(String field) {
@@ -222,8 +238,12 @@ final class EventJson {
     /** Returns milliseconds since 1970, or -1 for the time of publishing. */
     private long timestamp() {
         Part time = fields.get("timestamp");
-        if (time == null || time.isNull() || time.text().startsWith("-")) {
+        if (time == null || time.isNull() || time.text().equals("-1")) {
             return Event.NOW;
+        }
+        if (time.text().matches("-?[0-9]+[a-z][0-9a-z]*")) {
+            return System.currentTimeMillis()
+                    - DurationText.parse(time.text().replace("-", "")).toMillis();
         }
         // sub writes exact milliseconds, even for old records, so take the number as it is.
         if (time.text().matches("[0-9]{9,10}[.][0-9]{1,9}")) {

@@ -150,6 +150,9 @@ interface EventSource {
         if (line.length == 1 && (line[0] == '[' || line[0] == ']')) {
             return true;
         }
+        if (line.length == 2 && line[0] == '[' && line[1] == ']') {
+            return true;
+        }
         for (byte one : line) {
             if (one != ' ' && one != '\t' && one != '\r') {
                 return false;

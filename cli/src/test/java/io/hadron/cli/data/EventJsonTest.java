@@ -104,6 +104,8 @@ class EventJsonTest {
             delimiter = '|',
             value = {
                 "{\"vlue\":1} | Did you mean value?",
+                "{\"value\":1,\"timestamp\":-86400000} | is not a time",
+                "{\"value\":1,\"timestamp\":\"1969-07-20\"} | before 1970",
                 "{} | the field value is missing",
                 "[1] | not a JSON object",
                 "{\"value\":1} x | not JSON",
@@ -120,5 +122,13 @@ class EventJsonTest {
         assertThatThrownBy(() -> EventJson.parse(line))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(says);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15m", "-15m"})
+    void aDurationIsATimeAgo(String text) {
+        long before = System.currentTimeMillis();
+        Event event = EventJson.parse("{\"value\":1,\"timestamp\":\"" + text + "\"}");
+        assertThat(event.timestamp() + 15 * 60_000).isBetween(before, System.currentTimeMillis());
     }
 }

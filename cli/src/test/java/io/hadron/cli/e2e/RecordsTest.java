@@ -295,4 +295,17 @@ class RecordsTest {
         assertThat(NODE.run("pub", namespace + "/s", "x".repeat(1025)).err())
                 .contains("RECORD_TOO_LARGE");
     }
+
+    @Test
+    void oddNumbersAndAnEmptyStreamAreCopiedExactly() {
+        String from = NODE.namespaceWithOrders() + "/orders";
+        String to = NODE.namespaceWithOrders() + "/orders";
+        String none = NODE.run("peek", from, "-o", "json").out();
+        assertThat(NODE.runWith(none, "pub", to, "--ndjson").code()).isZero();
+        NODE.run("pub", from, "-k", "k", "1e99999999999", " 1.0e1");
+        NODE.runWith(NODE.run("peek", from, "--json-values").out(), "pub", to, "--ndjson");
+        assertThat(NODE.run("peek", to).lines())
+                .extracting(line -> line.path("value").asText())
+                .containsExactly("1e99999999999", " 1.0e1");
+    }
 }
