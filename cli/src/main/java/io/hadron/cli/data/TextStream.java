@@ -18,9 +18,9 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a text file: unpacks gzip and zstd, converts UTF-16 with a byte-order mark to UTF-8, and
- * removes the mark. Other bytes stay unchanged. Detects the format on the first read. Not
- * thread-safe.
+ * Reads a text file: unpacks gzip and zstd, converts UTF-16 and UTF-32 with a byte-order mark to
+ * UTF-8, and removes the mark. Other bytes stay unchanged. Detects the format on the first read.
+ * Not thread-safe.
  */
 public final class TextStream extends InputStream {
     private static final int HEAD = 8 << 10;
@@ -30,7 +30,10 @@ public final class TextStream extends InputStream {
     private static final byte[] UTF_16LE = {(byte) 0xff, (byte) 0xfe};
     private static final byte[] UTF_16BE = {(byte) 0xfe, (byte) 0xff};
 
-    private static final List<byte[]> MARKS = List.of(GZIP, ZSTD, UTF_8, UTF_16LE, UTF_16BE);
+    private static final byte[] UTF_32LE = {(byte) 0xff, (byte) 0xfe, 0, 0};
+    private static final byte[] UTF_32BE = {0, 0, (byte) 0xfe, (byte) 0xff};
+    private static final List<byte[]> MARKS =
+            List.of(GZIP, ZSTD, UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE);
 
     private final InputStream source;
     private @Nullable InputStream text;
@@ -83,6 +86,12 @@ public final class TextStream extends InputStream {
         byte[] head = head(in);
         if (startsWith(head, UTF_8)) {
             return without(UTF_8, head, in);
+        }
+        if (startsWith(head, UTF_32LE)) {
+            return new Transcoded(without(UTF_32LE, head, in), StandardCharsets.UTF_32LE);
+        }
+        if (startsWith(head, UTF_32BE)) {
+            return new Transcoded(without(UTF_32BE, head, in), StandardCharsets.UTF_32BE);
         }
         // Binary lines may begin with the same bytes, but UTF-16 text nearly always has a zero
         // byte.

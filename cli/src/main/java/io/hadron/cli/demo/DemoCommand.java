@@ -67,7 +67,11 @@ public final class DemoCommand extends CliCommand {
             throw CommandFailure.usage("--rate must be at least 1", "hadron demo --rate 3000");
         }
         Path home = home();
-        DemoInput lines = DemoInput.read(input == null ? DemoInput.flights(home) : input);
+        DemoInput lines =
+                DemoInput.read(
+                        input == null
+                                ? DemoInput.flights(home)
+                                : session.env().path(input.toString()));
         int perSecond =
                 rate != null ? rate : Math.max(RATE, lines.lines().size() / SHORTEST_SECONDS);
         Path data =

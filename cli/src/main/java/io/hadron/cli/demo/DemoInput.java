@@ -3,21 +3,19 @@ package io.hadron.cli.demo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.data.LineReader;
+import io.hadron.cli.data.TextStream;
 import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CommandFailure;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The records of the demo: the lines of a text file, plain or gzipped. */
+/** The records of the demo: the lines of a text file. */
 record DemoInput(Path file, List<Line> lines, boolean hasAirports) {
     /** Largest record that the example's streams accept, in bytes. */
     private static final int MAX_LINE = 1 << 20;
@@ -39,14 +37,15 @@ record DemoInput(Path file, List<Line> lines, boolean hasAirports) {
     }
 
     static DemoInput read(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
+        if (!Files.exists(file) || Files.isDirectory(file)) {
             throw CommandFailure.failed(
                     "there is no file " + file, "name a file of lines with --input FILE");
         }
         List<Line> lines = new ArrayList<>();
         boolean airports = false;
         long bytes = 0;
-        try (LineReader reader = new LineReader(open(file), MAX_LINE)) {
+        try (LineReader reader =
+                new LineReader(new TextStream(Files.newInputStream(file)), MAX_LINE)) {
             for (byte[] line = reader.next(); line != null; line = reader.next()) {
                 bytes += line.length;
                 if (bytes > MAX_BYTES) {
@@ -68,14 +67,6 @@ record DemoInput(Path file, List<Line> lines, boolean hasAirports) {
                     file + " has no lines", "choose a file with at least one line");
         }
         return new DemoInput(file, lines, airports);
-    }
-
-    private static InputStream open(Path file) throws IOException {
-        InputStream in = new BufferedInputStream(Files.newInputStream(file));
-        in.mark(2);
-        boolean zipped = in.read() == 0x1f && in.read() == 0x8b;
-        in.reset();
-        return zipped ? new GZIPInputStream(in, 64 << 10) : in;
     }
 
     private static Line parse(byte[] line) {

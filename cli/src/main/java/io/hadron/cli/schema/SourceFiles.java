@@ -1,5 +1,6 @@
 package io.hadron.cli.schema;
 
+import io.hadron.cli.data.TextStream;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.Patience;
@@ -10,7 +11,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the documents of the option {@code -f}: files, directories or standard input. */
@@ -56,17 +59,28 @@ final class SourceFiles {
     }
 
     private void addDirectory(Path directory) throws IOException {
+        Path real = directory.toRealPath();
         List<Path> inside;
-        try (Stream<Path> walk = Files.walk(directory)) {
-            inside = walk.filter(SourceFiles::isYaml).limit(MAX_FILES + 1L).sorted().toList();
+        try (Stream<Path> walk = Files.walk(real)) {
+            inside =
+                    walk.map(real::relativize)
+                            .map(directory::resolve)
+                            .filter(SourceFiles::isYaml)
+                            .limit(MAX_FILES + 1L)
+                            .sorted()
+                            .toList();
         }
         if (inside.isEmpty()) {
             throw CommandFailure.failed(
                     "the directory " + directory + " holds no .yaml or .yml file",
                     "name the directory that holds the documents");
         }
+        // Kubernetes keeps the files of a volume in a hidden folder, and links to each of them.
+        Set<Path> seen = new HashSet<>();
         for (Path file : inside) {
-            addFile(file);
+            if (seen.add(file.toRealPath())) {
+                addFile(file);
+            }
         }
     }
 
@@ -92,7 +106,13 @@ final class SourceFiles {
     }
 
     private void addStream(String name, InputStream in) throws IOException {
-        byte[] bytesOfFile = in.readNBytes((int) (MAX_BYTES - bytes + 1));
+        byte[] bytesOfFile;
+        try {
+            bytesOfFile = new TextStream(in).readNBytes((int) (MAX_BYTES - bytes + 1));
+        } catch (IOException e) {
+            throw CommandFailure.failed(
+                    name + " cannot be read: " + e.getMessage(), "check that the file is complete");
+        }
         bytes += bytesOfFile.length;
         if (bytes > MAX_BYTES || found.size() >= MAX_FILES) {
             throw CommandFailure.failed(

@@ -60,6 +60,8 @@ class TextStreamTest {
         assertThat(read(utf8(marked))).isEqualTo(plain);
         assertThat(read(marked.getBytes(StandardCharsets.UTF_16LE))).isEqualTo(plain);
         assertThat(read(marked.getBytes(StandardCharsets.UTF_16BE))).isEqualTo(plain);
+        assertThat(read(marked.getBytes(StandardCharsets.UTF_32LE))).isEqualTo(plain);
+        assertThat(read(marked.getBytes(StandardCharsets.UTF_32BE))).isEqualTo(plain);
         assertThat(read(gzip(plain))).isEqualTo(plain);
         assertThat(read(Zstd.compress(plain))).isEqualTo(plain);
         assertThat(read(gzip(marked.getBytes(StandardCharsets.UTF_16LE)))).isEqualTo(plain);

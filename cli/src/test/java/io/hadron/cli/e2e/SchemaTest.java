@@ -7,6 +7,8 @@ import io.hadron.cli.CliRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,5 +205,24 @@ class SchemaTest {
         CliRun cluster = NODE.run("wait", "cluster", "--for", "whole");
         assertThat(cluster.code()).isZero();
         assertThat(CliRun.fields(cluster.json())).containsExactly("object", "state", "seconds");
+    }
+
+    @Test
+    void linkedAndPackedDocumentsAreReadOnce() throws IOException {
+        String yaml = TestNode.stream(NODE.namespace(), "orders", 2);
+        Path volume = folder.resolve("volume");
+        Path hidden = Files.createDirectories(volume.resolve("..2026_01_31"));
+        Files.createSymbolicLink(
+                volume.resolve("a.yaml"), Files.writeString(hidden.resolve("a.yaml"), yaml));
+        Path link = Files.createSymbolicLink(folder.resolve("link"), volume);
+        Path packed = folder.resolve("a.yaml.gz");
+        try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            Files.copy(hidden.resolve("a.yaml"), out);
+        }
+        for (Path source : List.of(volume, link, packed)) {
+            CliRun plan = NODE.run("plan", "-f", source.toString());
+            assertThat(plan.code()).as(plan.err() + plan.out()).isZero();
+            assertThat(plan.json().path("summary").path("create").asInt()).isEqualTo(1);
+        }
     }
 }
