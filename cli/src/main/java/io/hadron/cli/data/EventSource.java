@@ -128,7 +128,8 @@ interface EventSource {
                             ExitCode.FAILED,
                             e.getMessage() + " [" + ErrorCode.RECORD_TOO_LARGE + "]",
                             "write one record per line; for a JSON array, run"
-                                    + " jq -c '.[]' FILE first",
+                                    + " jq -c '.[]' FILE first. For larger records, raise the stream's"
+                                    + " maxRecordSize",
                             e);
                 } catch (IOException e) {
                     position = from.line() + 1;

@@ -3,6 +3,7 @@ package io.hadron.cli.data;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +14,9 @@ public final class LineReader implements AutoCloseable {
     private static final int BUFFER = 64 << 10;
 
     private final InputStream in;
-    private final int maxBytes;
+    private final IntSupplier longestLine;
     private final byte[] buffer = new byte[BUFFER];
+    private int maxBytes;
     private int position;
     private int limit;
     private long line;
@@ -25,13 +27,25 @@ public final class LineReader implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         TooLongException(long line, int maxBytes) {
-            super("line " + line + " is longer than " + (maxBytes >> 20) + " MiB");
+            super(
+                    "line "
+                            + line
+                            + " is longer than "
+                            + (maxBytes < 1 << 20
+                                    ? maxBytes + " bytes"
+                                    : (maxBytes >> 20) + " MiB"));
         }
     }
 
     public LineReader(InputStream in, int maxBytes) {
+        this(in, () -> maxBytes);
+    }
+
+    /** Creates a reader that asks for its limit again before it refuses a line. */
+    LineReader(InputStream in, IntSupplier longestLine) {
         this.in = in;
-        this.maxBytes = maxBytes;
+        this.longestLine = longestLine;
+        this.maxBytes = longestLine.getAsInt();
     }
 
     /** Returns the next line; null = the end. */
@@ -45,7 +59,10 @@ public final class LineReader implements AutoCloseable {
             }
             int taken = end - position;
             if ((long) length + taken > maxBytes) {
-                throw new TooLongException(line + 1, maxBytes);
+                maxBytes = longestLine.getAsInt();
+                if ((long) length + taken > maxBytes) {
+                    throw new TooLongException(line + 1, maxBytes);
+                }
             }
             held = withRoom(held, length + taken);
             System.arraycopy(buffer, position, held, length, taken);

@@ -97,7 +97,8 @@ public final class PubCommand extends CliCommand {
                         input == null
                                 ? EventSource.of(utf8(values), value -> event(value, all))
                                 : EventSource.of(
-                                        new LineReader(input.text(), longestLine(session, name)),
+                                        new LineReader(
+                                                input.text(), () -> longestLine(session, name)),
                                         ndjson,
                                         line -> event(line, all));
                 long total = input == null ? -1 : input.total();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class LineReaderTest {
@@ -58,6 +59,16 @@ class LineReaderTest {
         byte[] bytes = new byte[100 << 20];
         try (LineReader reader = new LineReader(new ByteArrayInputStream(bytes), 101 << 20)) {
             assertThat(reader.next()).hasSize(bytes.length);
+        }
+    }
+
+    @Test
+    void aLimitThatWasRaisedMeanwhileHolds() throws IOException {
+        AtomicInteger limit = new AtomicInteger(10);
+        try (LineReader reader =
+                new LineReader(new ByteArrayInputStream(new byte[50]), limit::get)) {
+            limit.set(50);
+            assertThat(reader.next()).hasSize(50);
         }
     }
 }
