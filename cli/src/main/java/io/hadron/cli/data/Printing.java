@@ -108,6 +108,12 @@ final class Printing {
             Delivery delivery = consumer.poll(POLL);
             if (delivery != null) {
                 quiet.heard();
+                // In a JSON array the last line ends only now, and its reader may end with it.
+                rows.separate();
+                rows.flush();
+                if (!out.awaitRead() && out.isAbandoned()) {
+                    break;
+                }
                 rows.write(json.of(delivery));
                 rows.flush();
                 if (!out.awaitRead()) {

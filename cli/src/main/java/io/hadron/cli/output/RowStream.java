@@ -12,6 +12,7 @@ public final class RowStream implements AutoCloseable {
     private final Format format;
     private final Function<ObjectNode, String> text;
     private long written;
+    private boolean separated;
 
     RowStream(Output output, Format format, Function<ObjectNode, String> text) {
         this.output = output;
@@ -21,10 +22,11 @@ public final class RowStream implements AutoCloseable {
 
     /** Writes one result, which may stay in the buffer. */
     public void write(ObjectNode row) {
+        separate();
+        separated = false;
         switch (format) {
             case TABLE -> output.line(Table.oneLine(text.apply(row)));
             case JSON -> {
-                output.print(written == 0 ? "[\n" : ",\n");
                 output.json(row);
             }
             case YAML -> output.print("---\n" + Yaml.of(row));
@@ -34,6 +36,14 @@ public final class RowStream implements AutoCloseable {
             }
         }
         written++;
+    }
+
+    /** Writes the text between the last result and the next one, which must follow. */
+    public void separate() {
+        if (format == Format.JSON && !separated) {
+            output.print(written == 0 ? "[\n" : ",\n");
+            separated = true;
+        }
     }
 
     public long written() {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StandardOutput extends BufferedOutputStream {
     private static final int DESCRIPTOR = 1;
+    private static final int FILE_TYPE = 0xF000; // S_IFMT
+    private static final int PIPE = 0x1000; // S_IFIFO: with or without a name
     private static final long BYTES_TO_READ = 0x541B; // FIONREAD
     private static final short READER_IS_GONE = 0x0008; // POLLERR
     private static final long SHORTEST_NANOS = 20_000;
@@ -40,10 +42,8 @@ public final class StandardOutput extends BufferedOutputStream {
         if (pipe == null) {
             try {
                 Path link = Path.of("/proc/self/fd/" + DESCRIPTOR);
-                boolean isPipe =
-                        Files.isSymbolicLink(link)
-                                && Files.readSymbolicLink(link).toString().startsWith("pipe:");
-                pipe = isPipe ? new Pipe() : null;
+                int mode = (Integer) Files.getAttribute(link, "unix:mode");
+                pipe = (mode & FILE_TYPE) == PIPE ? new Pipe() : null;
             } catch (IOException | RuntimeException e) {
                 return false;
             }

@@ -9,12 +9,16 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Outcome;
 import io.hadron.client.Publisher;
 import io.hadron.client.Subscription;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A delivery attempt counts when the application receives the message, not while the message waits
@@ -181,6 +185,31 @@ class AttemptsTest {
                                     == 1);
             Delivery delivery = consumer.poll(Duration.ZERO);
             return delivery == null ? 0 : delivery.attempt();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"$@\" -o json | head -n 2",
+                "mkfifo 'FIFO'; head -n 1 < 'FIFO' & \"$@\" > 'FIFO'; wait"
+            })
+    void headFinishesTheOneMessageThatItShows(String script, @TempDir Path folder)
+            throws Exception {
+        try (HadronClient client = HadronClient.connect(NODE.url())) {
+            String namespace = group(client, 50, "");
+            try (CliProcess sub =
+                    CliProcess.inScript(
+                            script.replace("FIFO", folder.resolve("fifo").toString()),
+                            NODE.url(),
+                            "sub",
+                            namespace + "/work",
+                            "--group",
+                            "team")) {
+                assertThat(sub.exitCode()).isZero();
+            }
+            var partition = client.admin().group(namespace + "/team").partitions().getFirst();
+            assertThat(partition.totals().acked()).isEqualTo(1);
         }
     }
 }

@@ -16,7 +16,16 @@ final class CliProcess implements AutoCloseable {
     private final BufferedReader err;
 
     CliProcess(String url, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>();
+        this(List.of(), url, arguments);
+    }
+
+    /** Runs a shell script, in which {@code "$@"} is the command. */
+    static CliProcess inScript(String script, String url, String... arguments) throws IOException {
+        return new CliProcess(List.of("sh", "-c", script, "sh"), url, arguments);
+    }
+
+    private CliProcess(List<String> prefix, String url, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(prefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(
                 List.of(
