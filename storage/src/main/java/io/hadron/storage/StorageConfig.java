@@ -39,10 +39,6 @@ public record StorageConfig(
         return new StorageConfig(dir, mode, syncInterval, memory, limits, space);
     }
 
-    public StorageConfig withSyncInterval(Duration interval) {
-        return new StorageConfig(dir, sync, interval, memory, limits, space);
-    }
-
     public StorageConfig withMemory(StorageMemory other) {
         return new StorageConfig(dir, sync, syncInterval, other, limits, space);
     }

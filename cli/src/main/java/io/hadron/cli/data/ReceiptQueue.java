@@ -80,13 +80,6 @@ final class ReceiptQueue {
         }
     }
 
-    /** Removes the record added last, since it was never sent. */
-    void dropLast() {
-        synchronized (slots) {
-            slots.removeLast();
-        }
-    }
-
     boolean isFull() {
         synchronized (slots) {
             return slots.size() >= capacity;

@@ -140,8 +140,4 @@ public final class Partitions {
     public Collection<StreamController> all() {
         return byGroup.values();
     }
-
-    public Collection<ConsumerController> allConsumers() {
-        return consumersByGroup.values();
-    }
 }

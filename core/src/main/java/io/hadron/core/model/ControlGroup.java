@@ -90,11 +90,6 @@ public record ControlGroup(
                 List.of());
     }
 
-    /** Starts the next term with the same leader, replicas and learners. */
-    public ControlGroup nextTerm() {
-        return startTerm(leader, replicas, learners);
-    }
-
     /**
      * Skips ahead by the given number of terms, with the same leader, replicas and learners. Used
      * when metadata was lost: commands in the lost part may have started the skipped terms with

@@ -15,10 +15,6 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         }
     }
 
-    public static DataSize ofKib(long count) {
-        return new DataSize(Math.multiplyExact(count, 1L << 10));
-    }
-
     public static DataSize ofMib(long count) {
         return new DataSize(Math.multiplyExact(count, 1L << 20));
     }

@@ -2,62 +2,42 @@ package io.hadron.core.partition;
 
 /**
  * The reason why a batch was refused. A refusal is final for the refused attempt: that attempt
- * appended nothing. It says nothing about earlier attempts with the same sequence; see {@link
- * #tellsNothingOfEarlierAttempts}.
+ * appended nothing. It says nothing about earlier attempts with the same sequence.
  */
 public enum AppendRefusal {
     /** This replica does not lead the partition, or its term is not established yet. */
-    NOT_LEADER(true),
+    NOT_LEADER,
     /** The disk has reached its high-water mark. */
-    DISK_FULL(true),
+    DISK_FULL,
     /** Too many bytes are appended but not committed. */
-    BACKPRESSURE(true),
+    BACKPRESSURE,
     /** The producer table is full, and all its producers were active recently. */
-    TOO_MANY_PRODUCERS(true),
+    TOO_MANY_PRODUCERS,
     /**
      * The number of partitions has changed since the producer chose this one, so keys of the batch
      * may belong to another partition.
      */
-    PARTITIONS_CHANGED(true),
+    PARTITIONS_CHANGED,
     /** The batch exceeds the size limit of the partition. */
-    TOO_LARGE(false),
+    TOO_LARGE,
     /** The batch is a control batch, which only brokers may write. */
-    CONTROL_NOT_ALLOWED(false),
+    CONTROL_NOT_ALLOWED,
     /** The partition does not support transactional batches. */
-    TRANSACTION_NOT_SUPPORTED(false),
+    TRANSACTION_NOT_SUPPORTED,
     /** The partition knows a newer epoch of the producer, so another instance has taken over. */
-    STALE_PRODUCER_EPOCH(false),
+    STALE_PRODUCER_EPOCH,
     /**
      * An earlier batch of the producer is missing, or this batch overlaps with earlier ones without
      * being a retry.
      */
-    OUT_OF_ORDER_SEQUENCE(false),
+    OUT_OF_ORDER_SEQUENCE,
     /** The batch was appended long ago, and the partition no longer remembers its offset. */
-    DUPLICATE_FORGOTTEN(false),
+    DUPLICATE_FORGOTTEN,
     /**
      * The partition does not know the producer, and the batch is not its first: the producer's
      * state has expired. The client may resend a batch that it never sent before, under a new epoch
      * and from sequence 0. A retry may already be in the log, so only the application can decide
      * whether to resend it.
      */
-    UNKNOWN_PRODUCER(false);
-
-    private final boolean retryable;
-
-    AppendRefusal(boolean retryable) {
-        this.retryable = retryable;
-    }
-
-    /** Whether the same batch may be accepted later. */
-    public boolean isRetryable() {
-        return retryable;
-    }
-
-    /**
-     * Whether the outcome of earlier, unanswered attempts with the same sequence is still unknown
-     * after this refusal.
-     */
-    public boolean tellsNothingOfEarlierAttempts() {
-        return this != DUPLICATE_FORGOTTEN;
-    }
+    UNKNOWN_PRODUCER
 }

@@ -136,11 +136,6 @@ public final class MemoryStore implements Store {
         queue.add(write);
     }
 
-    /** Whether {@link #runPending()} has work to do. */
-    public boolean hasPending() {
-        return disk.user == this && fault == null && !(queue.isEmpty() && written.isEmpty());
-    }
-
     /**
      * Writes all queued operations as one group commit, and completes them if the {@link SyncMode}
      * allows it.
