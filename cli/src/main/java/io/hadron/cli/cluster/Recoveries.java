@@ -101,7 +101,9 @@ final class Recoveries {
         }
     }
 
-    /** Keeps only the partitions announced to the user before, since the state may have changed. */
+    /**
+     * Keeps only the partitions of the list that the user has seen: more may have been lost since.
+     */
     Recoveries within(Recoveries announced) {
         wanted.keySet().retainAll(announced.wanted.keySet());
         return this;

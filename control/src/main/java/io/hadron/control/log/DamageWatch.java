@@ -8,10 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has this node's copy of a log replaced if it is damaged or its owner cannot use it. The damaged
- * log is never truncated: it is copied anew from other replicas. This node asks the controller for
- * a new term in which it is a learner. It stays silent in that term until its old copy is dropped,
- * so that it never vouches for data that it is about to drop.
+ * Starts the replacement of this node's copy of a log if the copy is damaged or its controller
+ * cannot use it. The damaged log is never truncated: it is copied anew from other replicas. This
+ * node asks the controller for a new term in which it is a learner. It stays silent in that term
+ * until its old copy is dropped, so that it never vouches for data that it is about to drop.
  *
  * <p>Shard thread only.
  */

@@ -31,7 +31,10 @@ public interface DiskReads extends Executor {
      */
     default void spent(long group, long from, long next, long end, long bytes) {}
 
-    /** Accounts for any other read by the current task. Called on the task's thread. */
+    /**
+     * Accounts for a read by the current task outside a log, such as of a state. Called on the
+     * task's thread.
+     */
     default void spent(long bytes) {}
 
     /**

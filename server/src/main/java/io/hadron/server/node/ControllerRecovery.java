@@ -38,7 +38,7 @@ public final class ControllerRecovery {
     }
 
     /**
-     * Finds the lost voters, and recovers if they are the given ones.
+     * Finds the lost voters. Recovers the controller only if the operator has given up these nodes.
      *
      * @param givenUp numbers of the permanently lost nodes; empty = only report
      * @param reason for the record
