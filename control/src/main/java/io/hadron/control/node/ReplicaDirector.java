@@ -138,6 +138,8 @@ public final class ReplicaDirector implements ControllerListener {
             onOpened(state);
             return;
         }
+        // Each pass covers all groups of a stream, so one pass serves all events of the command.
+        Set<ObjectId> regrouped = new LinkedHashSet<>();
         for (MetadataEvent event : events) {
             switch (event) {
                 case MetadataEvent.TermStarted started -> designated(state, started.groups());
@@ -146,11 +148,11 @@ public final class ReplicaDirector implements ControllerListener {
                 case MetadataEvent.StreamChanged changed -> streamChanged(changed.stream());
                 case MetadataEvent.StreamDeleted deleted -> purge(deleted.tombstone());
                 case MetadataEvent.GroupCreated created ->
-                        configureGroups(created.group().streamId());
+                        regrouped.add(created.group().streamId());
                 case MetadataEvent.GroupChanged changed ->
-                        configureGroups(changed.group().streamId());
+                        regrouped.add(changed.group().streamId());
                 case MetadataEvent.GroupDeleted deleted -> {
-                    configureGroups(deleted.group().streamId());
+                    regrouped.add(deleted.group().streamId());
                     purge(deleted.tombstone());
                 }
                 case MetadataEvent.StreamCreated _,
@@ -164,6 +166,7 @@ public final class ReplicaDirector implements ControllerListener {
                         MetadataEvent.Purged _ -> {}
             }
         }
+        regrouped.forEach(this::configureGroups);
     }
 
     private void designated(MetadataView state, Collection<ControlGroup> groups) {

@@ -3,12 +3,17 @@ package io.hadron.core.cluster.machine;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Computes the heap that nodes need for their partitions, and refuses change sets for which a node
@@ -25,14 +30,37 @@ public final class HeapNeed {
     /** The heap for a replica: 4,000 bytes at rest, and room for the garbage collector. */
     static final long HELD_BYTES = 5_000;
 
+    /** The heap for a consumer group on one replica of a partition, at rest. */
+    private static final long GROUP_BYTES = 800;
+
+    /**
+     * The heap for a new consumer group on one replica, with room for snapshots and reports of lag.
+     */
+    private static final long PLANNED_GROUP_BYTES = 2_000;
+
     private static final long MIB = 1L << 20;
 
     private HeapNeed() {}
 
     /** The heap that a node needs to start and serve, in bytes. */
     public static long of(MetadataView view, NodeId node) {
-        long held = view.controlGroups().stream().filter(group -> group.isHeldBy(node)).count();
-        return NODE_BYTES + KNOWN_BYTES * view.controlGroups().size() + HELD_BYTES * held;
+        return of(view, node, GROUP_BYTES);
+    }
+
+    private static long of(MetadataView view, NodeId node, long groupBytes) {
+        Map<ObjectId, Integer> consumerGroups = new TreeMap<>();
+        view.groups().forEach(group -> consumerGroups.merge(group.streamId(), 1, Integer::sum));
+        long bytes = NODE_BYTES + KNOWN_BYTES * view.controlGroups().size();
+        for (ControlGroup group : view.controlGroups()) {
+            if (group.isHeldBy(node)) {
+                bytes += HELD_BYTES;
+                if (group.kind() == ControlGroupKind.SCC) {
+                    // The first consumer group is part of the replica's own bytes.
+                    bytes += groupBytes * (consumerGroups.getOrDefault(group.stream(), 1) - 1);
+                }
+            }
+        }
+        return bytes;
     }
 
     /** The JVM option for a heap of at least this size. */
@@ -54,14 +82,11 @@ public final class HeapNeed {
             return List.of();
         }
         MetadataState next = MetadataMachine.apply(state, state.version() + 1, command).state();
-        if (next.controlGroups().size() <= state.controlGroups().size()) {
-            return List.of();
-        }
         List<Problem> problems = new ArrayList<>();
         for (NodeInfo node : next.nodes()) {
             long heap = node.profile().heapBytes();
-            long before = of(state, node.id());
-            long after = of(next, node.id());
+            long before = of(state, node.id(), PLANNED_GROUP_BYTES);
+            long after = of(next, node.id(), PLANNED_GROUP_BYTES);
             if (heap > 0 && after > heap && after > before) {
                 long added = (long) next.partitionCount() - state.partitionCount();
                 problems.add(refusal(node, added, heap, before, after));
@@ -80,10 +105,10 @@ public final class HeapNeed {
                         + heap / MIB
                         + " MiB, and would need "
                         + (after + MIB - 1) / MIB
-                        + " MiB for all its partitions",
+                        + " MiB for all its partitions and consumer groups",
                 "start it with "
                         + setting(after)
                         + " (HADRON_HEAP), or make fewer partitions"
-                        + (added > 0 ? ": " + fit + " more fit" : " with consumer groups"));
+                        + (added > 0 ? ": " + fit + " more fit" : " or consumer groups"));
     }
 }
