@@ -8,6 +8,7 @@ import io.hadron.raft.disk.ControllerDirectory;
 import io.hadron.raft.machine.CrcStateMachine;
 import io.hadron.raft.peer.Peers;
 import io.hadron.raft.peer.RaftView;
+import io.hadron.raft.transport.PromptRpcType;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,6 +51,7 @@ public final class RaftHost implements Closeable {
                         .setServerId(self.getId())
                         .setGroup(RaftGroup.valueOf(groupId, self))
                         .setProperties(properties)
+                        .setParameters(PromptRpcType.serverParameters())
                         .setOption(RaftStorage.StartupOption.RECOVER)
                         .setStateMachineRegistry(id -> machine)
                         .build();

@@ -1,6 +1,7 @@
 package io.hadron.raft.transport;
 
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcFactory;
@@ -15,6 +16,14 @@ import org.apache.ratis.server.leader.LogAppender;
  * class by its name.
  */
 public final class PromptRpcType implements RpcType {
+    /** The parameters of a server that uses this transport. */
+    public static Parameters serverParameters() {
+        Parameters parameters = new Parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, (server, _) -> SilentConnections.limit(server));
+        return parameters;
+    }
+
     @Override
     public String name() {
         return PromptRpcType.class.getName();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.server.dev.LocalPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -40,7 +41,9 @@ class FileHandlesTest {
     @Test
     void idleConnectionsTakeNoneFromTheStore() throws Exception {
         try (NodeProcess node = new NodeProcess(folder.resolve("node"))) {
+            int controllerPort = LocalPorts.free();
             node.under("prlimit", "--nofile=" + FILES)
+                    .set("HADRON_CONTROLLER_PORT", Integer.toString(controllerPort))
                     .set("HADRON_NETWORK_HANDSHAKE_TIMEOUT", "1m")
                     .set("HADRON_STORAGE_MEMTABLES", "1MiB")
                     .start();
@@ -48,9 +51,11 @@ class FileHandlesTest {
                 Streams.apply(client, "{kind: Stream, metadata: {name: live}}");
                 List<Socket> brokers = connect(node.port());
                 List<Socket> admins = connect(node.adminPort());
+                List<Socket> controllers = connect(controllerPort);
                 String value = "x".repeat(100_000);
                 Streams.publish(client, "live", 300, i -> Event.record("k", value));
                 close(admins);
+                close(controllers);
                 await("an answer of the admin port")
                         .atMost(Duration.ofSeconds(60))
                         .ignoreExceptions()
