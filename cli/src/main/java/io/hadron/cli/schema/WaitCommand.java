@@ -9,9 +9,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.admin.StreamMetadata;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -129,26 +127,26 @@ public final class WaitCommand extends CliCommand {
             return "it does not exist";
         }
         return switch (ref.kind()) {
-            case "Stream" -> missingLeaders(session, ref.namespace() + "/" + ref.name());
+            case "Stream" -> missingPartitions(session, ref);
             case "Group" -> missingControllers(session, ref.namespace() + "/" + ref.name());
             default -> "";
         };
     }
 
-    private static String missingLeaders(Session session, String stream) {
-        for (StreamMetadata metadata : session.admin().metadata(List.of(stream))) {
-            long without = metadata.partitions().stream().filter(p -> p.leader().isEmpty()).count();
-            if (!metadata.partitions().isEmpty() && without == 0) {
-                return "";
-            }
-            return without + " partitions have no leader";
-        }
-        return "its partitions are unknown";
+    private static String missingPartitions(Session session, ObjectRef stream) {
+        long without =
+                session.admin().describe(stream).partitions().stream()
+                        .filter(p -> !p.serving())
+                        .count();
+        return without == 0 ? "" : without + " partitions have no leader or no majority";
     }
 
     private static String missingControllers(Session session, String group) {
         GroupInfo info = session.admin().group(group);
-        return info.partitions().isEmpty() ? "no partition serves it yet" : "";
+        String stream = info.stream().substring(info.stream().indexOf('/') + 1);
+        return info.isComplete()
+                ? missingPartitions(session, new ObjectRef("Stream", info.namespace(), stream))
+                : "not all partitions serve it yet";
     }
 
     private int done(Session session, String what, Duration took) {

@@ -18,6 +18,9 @@ final class PartitionAnswers {
     private final Supplier<MetadataView> metadata;
     private final Partitions partitions;
 
+    /**
+     * @param metadata the metadata, in which nodes that are out of reach are down
+     */
     PartitionAnswers(Supplier<MetadataView> metadata, Partitions partitions) {
         this.metadata = metadata;
         this.partitions = partitions;
@@ -25,8 +28,8 @@ final class PartitionAnswers {
 
     List<PartitionStatus> of(StreamInfo stream) throws RequestFailure, InterruptedException {
         List<CompletableFuture<PartitionStatus>> questions = new ArrayList<>();
-        for (ControlGroup group :
-                metadata.get().controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
+        MetadataView view = metadata.get();
+        for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
             PartitionStatus.Builder status =
                     PartitionStatus.newBuilder()
                             .setIndex(group.partition())
@@ -38,15 +41,21 @@ final class PartitionAnswers {
                             ? CompletableFuture.completedFuture(status.build())
                             : ShardCalls.ask(
                                     partition.shard(),
-                                    reply -> reply.value(complete(status, partition))));
+                                    reply ->
+                                            reply.value(
+                                                    complete(
+                                                            status,
+                                                            partition,
+                                                            StatusAnswers.hasMajority(
+                                                                    view, group)))));
         }
         return ShardCalls.await(questions);
     }
 
     private static PartitionStatus complete(
-            PartitionStatus.Builder status, StreamController partition) {
+            PartitionStatus.Builder status, StreamController partition, boolean majority) {
         LogBounds bounds = partition.shard().store().bounds(partition.log().group());
-        return status.setServing(partition.isServing())
+        return status.setServing(majority && partition.isServing())
                 .setLowMark(partition.log().lowMark())
                 .setCommittedEnd(partition.log().committedEnd())
                 .setSizeBytes(bounds.sizeBytes())

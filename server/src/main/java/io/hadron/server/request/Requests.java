@@ -89,7 +89,8 @@ public final class Requests {
                         new RecordSizes(config.limits()),
                         commands,
                         watch,
-                        new PartitionAnswers(metadata, partitions),
+                        new PartitionAnswers(
+                                () -> metadata.get().without(node.cluster().missing()), partitions),
                         groups);
         this.producerIds = new ProducerIds(commands);
         this.status = new StatusAnswers(node);

@@ -158,7 +158,6 @@ final class StatusAnswers {
         int underReplicated = 0;
         int unavailable = 0;
         for (ControlGroup group : view.controlGroups()) {
-            long there = group.replicas().stream().filter(id -> isThere(view, group, id)).count();
             List<NodeId> missing =
                     group.replicas().stream()
                             .filter(id ->
@@ -166,7 +165,7 @@ final class StatusAnswers {
                                             || stopped.getOrDefault(id, Set.of())
                                                     .contains(group.id().value()))
                             .toList();
-            boolean noMajority = there < group.replicas().size() / 2 + 1;
+            boolean noMajority = !hasMajority(view, group);
             boolean noLeader = !isUp(view, group.leader()) || !group.isEstablished();
             unavailable += noMajority ? 1 : 0;
             leaderless += noLeader ? 1 : 0;
@@ -201,6 +200,11 @@ final class StatusAnswers {
         group.replicas().forEach(id -> trouble.addReplicas(id.toString()));
         missing.forEach(id -> trouble.addMissing(id.toString()));
         return trouble;
+    }
+
+    static boolean hasMajority(MetadataView view, ControlGroup group) {
+        long there = group.replicas().stream().filter(id -> isThere(view, group, id)).count();
+        return there > group.replicas().size() / 2;
     }
 
     private static boolean isThere(MetadataView view, ControlGroup group, NodeId id) {

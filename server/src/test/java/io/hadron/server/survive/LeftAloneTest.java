@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.ObjectRef;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,7 +48,8 @@ class LeftAloneTest {
             NodeProcess last = cluster.node(3);
             try (HadronClient client = cluster.connect()) {
                 Streams.apply(
-                        client, "{kind: Stream, metadata: {name: live}, spec: {replicas: 3}}");
+                        client,
+                        "{kind: Stream, metadata: {name: live}, spec: {partitions: 6, replicas: 3}}");
                 cluster.awaitWell();
             }
             awaitReady(last, 200);
@@ -65,6 +67,12 @@ class LeftAloneTest {
                         .extracting(ClusterStatus.Node::state)
                         .containsExactly("down", "down", "up");
                 assertThat(status.groups().unavailable()).isEqualTo(status.groups().total());
+                assertThat(
+                                client.admin()
+                                        .describe(new ObjectRef("Stream", "default", "live"))
+                                        .partitions())
+                        .hasSize(6)
+                        .noneMatch(partition -> partition.serving());
             }
             cluster.node(1).start();
             awaitReady(last, 200);
