@@ -6,6 +6,7 @@ import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +106,7 @@ public final class ClusterCommand {
         protected int run(Session session) throws InterruptedException {
             int moves = session.admin().rebalance();
             int sum = moves;
+            Reminder reminder = new Reminder(session);
             try (Progress progress =
                     new Progress(
                             session.env().err(),
@@ -116,6 +118,7 @@ public final class ClusterCommand {
                     moves = session.admin().rebalance();
                     sum += moves;
                     progress.at(sum, "changes");
+                    reminder.waitingWithoutBar("Rebalancing: " + sum + " changes so far");
                 }
             }
             int changes = sum;

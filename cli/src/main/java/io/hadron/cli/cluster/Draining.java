@@ -3,6 +3,7 @@ package io.hadron.cli.cluster;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeMode;
@@ -31,6 +32,7 @@ final class Draining {
         long begun = System.nanoTime();
         long moved = begun;
         long left = total;
+        Reminder reminder = new Reminder(session);
         try (Progress progress =
                 new Progress(
                         session.env().err(),
@@ -46,9 +48,9 @@ final class Draining {
                 if (left != before || isCopying(status)) {
                     moved = time;
                 }
-                progress.at(
-                        total - left,
-                        now.replicas() + " replicas, " + now.leaders() + " leaders left");
+                String state = now.replicas() + " replicas, " + now.leaders() + " leaders left";
+                progress.at(total - left, state);
+                reminder.waitingWithoutBar("Draining node " + id + ": " + state);
                 if (now.leaders() == 0 && time - moved > AT_REST.toNanos()) {
                     return now;
                 }

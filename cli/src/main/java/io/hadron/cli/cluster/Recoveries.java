@@ -8,6 +8,7 @@ import io.hadron.cli.output.Progress;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
@@ -186,6 +187,7 @@ final class Recoveries {
     int run(String reason) {
         List<ObjectNode> rows = new ArrayList<>();
         int recovered = 0;
+        Reminder reminder = new Reminder(session);
         try (Progress progress =
                 new Progress(
                         session.env().err(),
@@ -200,6 +202,7 @@ final class Recoveries {
                 recovered += row.path("state").asText().equals("recovered") ? 1 : 0;
                 rows.add(row);
                 progress.at(rows.size(), "partitions");
+                reminder.waitingWithoutBar("Recovering: " + rows.size() + " partitions done");
             }
         }
         rows.addAll(left());

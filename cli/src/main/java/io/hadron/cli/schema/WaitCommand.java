@@ -4,6 +4,7 @@ import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
@@ -62,6 +63,7 @@ public final class WaitCommand extends CliCommand {
         long start = System.nanoTime();
         Duration timeout = session.timeout();
         String last = "no node has answered yet";
+        Reminder reminder = new Reminder(session);
         while (true) {
             try {
                 String missing =
@@ -73,6 +75,7 @@ public final class WaitCommand extends CliCommand {
             } catch (CommandFailure | HadronException e) {
                 last = patience(e);
             }
+            reminder.waiting("Waiting for " + what + ": " + last);
             if (System.nanoTime() - start > timeout.toNanos()) {
                 throw new CommandFailure(
                         ExitCode.UNAVAILABLE,

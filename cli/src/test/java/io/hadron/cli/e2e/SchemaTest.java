@@ -225,4 +225,11 @@ class SchemaTest {
             assertThat(plan.json().path("summary").path("create").asInt()).isEqualTo(1);
         }
     }
+
+    @Test
+    void aLongWaitNamesItsCause() {
+        CliRun run = NODE.run("wait", "Stream/default/never", "--timeout", "3s");
+        assertThat(run.err())
+                .containsOnlyOnce("Waiting for Stream/default/never: it does not exist");
+    }
 }

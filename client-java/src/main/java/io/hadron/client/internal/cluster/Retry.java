@@ -26,6 +26,7 @@ final class Retry<T> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final Wait wait;
     private int attempts;
+    private @Nullable HadronException lastError;
     private boolean mayHaveTakenEffect;
 
     Retry(Lane lane, String what, Duration time, Supplier<CompletableFuture<T>> action) {
@@ -59,6 +60,7 @@ final class Retry<T> {
             return;
         }
         HadronException error = Calls.errorOf(failure);
+        lastError = error;
         mayHaveTakenEffect |= error.outcome() == Outcome.UNKNOWN;
         if (!error.retryable()) {
             result.completeExceptionally(error);
@@ -78,10 +80,11 @@ final class Retry<T> {
         return time.minusNanos(System.nanoTime() - startNanos).toMillis();
     }
 
-    /** Reports a long first attempt, which would otherwise be silent until its timeout. */
+    /** Reports a long attempt, which would otherwise be silent until its timeout. */
     private void sayIfSilent() {
-        if (!result.isDone() && attempts == 1) {
+        if (!result.isDone()) {
             HadronException told = lane.links().trouble();
+            told = told == null ? lastError : told;
             wait.meets(
                     told == null
                             ? Failures.of(ErrorCode.TIMEOUT, "no node has answered yet")
@@ -108,7 +111,7 @@ final class Retry<T> {
                         + attempts
                         + (attempts == 1 ? " attempt" : " attempts")
                         + " in "
-                        + time.toMillis()
+                        + (time.toMillis() - leftMs())
                         + " ms, last error";
         return HadronException.of(reason.during(tried).withOutcome(outcome), last);
     }
