@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordTime;
+import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -220,6 +223,28 @@ class NoticeTest {
             publisher.publish(Event.record("k", "old, in seconds").timestamp(1_600_000_000));
             assertThat(notices).hasSize(2);
             assertThat(notices.get(1)).contains("2020-09-13", "deleted");
+        }
+    }
+
+    @Test
+    void aRefusalAfterALostAnswerIsNotDefinite() {
+        AtomicInteger attempts = new AtomicInteger();
+        broker.refuse =
+                method -> {
+                    if (method != Method.APPLY) {
+                        return null;
+                    }
+                    if (attempts.getAndIncrement() == 0) {
+                        broker.hangUp();
+                    }
+                    return ErrorCode.INVALID_REQUEST;
+                };
+        for (var expected :
+                List.of(HadronException.Outcome.UNKNOWN, HadronException.Outcome.DEFINITE)) {
+            assertThatThrownBy(() -> client.admin().apply(ChangeSet.of("a.yaml", "")))
+                    .isInstanceOfSatisfying(
+                            HadronException.Invalid.class,
+                            e -> assertThat(e.outcome()).isEqualTo(expected));
         }
     }
 }

@@ -46,7 +46,7 @@ final class Retry<T> {
 
     void run() {
         if (lane.isClosed()) {
-            result.completeExceptionally(Lane.closedError());
+            result.completeExceptionally(afterEarlierAttempts(Lane.closedError()));
             return;
         }
         attempts++;
@@ -63,7 +63,7 @@ final class Retry<T> {
         lastError = error;
         mayHaveTakenEffect |= error.outcome() == Outcome.UNKNOWN;
         if (!error.retryable()) {
-            result.completeExceptionally(error);
+            result.completeExceptionally(afterEarlierAttempts(error));
             return;
         }
         long waitMs = backoff.nextMs(error.fault().retryAfter());
@@ -74,6 +74,13 @@ final class Retry<T> {
         }
         wait.meets(error, leftMs);
         lane.later(waitMs, this::run);
+    }
+
+    /** A refusal says nothing about an earlier attempt whose answer was lost. */
+    private HadronException afterEarlierAttempts(HadronException error) {
+        return mayHaveTakenEffect && error.outcome() == Outcome.DEFINITE
+                ? HadronException.of(error.fault().withOutcome(Outcome.UNKNOWN), error)
+                : error;
     }
 
     private long leftMs() {
