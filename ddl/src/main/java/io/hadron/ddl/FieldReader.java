@@ -4,6 +4,7 @@ import io.hadron.core.model.DataSize;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.Place;
+import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import java.time.Duration;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,9 @@ final class FieldReader {
      * consequence of that problem.
      */
     private final Set<String> wrong = new HashSet<>();
+
+    /** The reports of missing fields in the whole document, by the field's name. */
+    private Map<String, Problem> missing = new TreeMap<>();
 
     private boolean followsFromOther;
 
@@ -166,20 +171,21 @@ final class FieldReader {
         known.add(name);
         YamlNode.Entry entry = fields.get(name);
         if (entry == null) {
-            return nothing(name, place);
+            return below(name, null, place);
         }
         YamlNode value = entry.value();
         if (value instanceof YamlNode.Mapping mapping) {
-            return new FieldReader(pathOf(name), mapping, entry.key().place(), problems, places);
+            return below(name, mapping, entry.key().place());
         }
         if (!(value instanceof YamlNode.Scalar scalar && scalar.isNothing())) {
             problem(name, "must be a mapping, with fields below it");
         }
-        return nothing(name, entry.key().place());
+        return below(name, null, entry.key().place());
     }
 
-    private FieldReader nothing(String name, Place at) {
-        FieldReader reader = new FieldReader(pathOf(name), null, at, problems, places);
+    private FieldReader below(String name, YamlNode.@Nullable Mapping mapping, Place at) {
+        FieldReader reader = new FieldReader(pathOf(name), mapping, at, problems, places);
+        reader.missing = missing;
         reader.followsFromOther = wrong.contains(name);
         return reader;
     }
@@ -196,8 +202,13 @@ final class FieldReader {
             known.add(name);
             wrong.add(name);
             if (!followsFromOther) {
-                problems.add(
-                        ProblemCode.MISSING_FIELD, place, pathOf(name) + " is missing", "add it");
+                missing.put(
+                        name,
+                        problems.add(
+                                ProblemCode.MISSING_FIELD,
+                                place,
+                                pathOf(name) + " is missing",
+                                "add it"));
             }
         }
     }
@@ -235,6 +246,12 @@ final class FieldReader {
 
     private void unknown(String name, YamlNode.Entry entry) {
         String hint = Spelling.hint(name, known);
+        // A misspelled or misplaced field is one mistake, although it is also missing.
+        Problem same = Spelling.nearest(name, missing.keySet()).map(missing::remove).orElse(null);
+        if (same != null) {
+            problems.withdraw(same);
+            hint = hint.isEmpty() ? same.message() + ": check the indentation" : hint;
+        }
         String all = "known here: " + String.join(", ", known);
         problems.add(
                 ProblemCode.UNKNOWN_FIELD,

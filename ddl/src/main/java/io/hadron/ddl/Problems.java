@@ -4,20 +4,26 @@ import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Collects problems up to a limit. */
 final class Problems {
     private final List<Problem> found = new ArrayList<>();
     private int count;
 
-    void add(ProblemCode code, Place place, String message, String advice) {
+    Problem add(ProblemCode code, Place place, String message, String advice) {
+        var problem = new Problem(code, place, message, advice);
         count++;
         if (found.size() < DdlLimits.MAX_PROBLEMS) {
-            found.add(new Problem(code, place, message, advice));
+            found.add(problem);
+        }
+        return problem;
+    }
+
+    /** Takes back a problem that has turned out to follow from another one. */
+    void withdraw(Problem problem) {
+        if (found.remove(problem)) {
+            count--;
         }
     }
 
@@ -34,13 +40,7 @@ final class Problems {
      */
     List<Problem> all(List<String> files) {
         List<Problem> all = new ArrayList<>(found);
-        Map<String, Integer> order = new TreeMap<>();
-        files.forEach(file -> order.putIfAbsent(file, order.size()));
-        all.sort(
-                Comparator.comparingInt((Problem problem) ->
-                                order.getOrDefault(problem.place().file(), files.size()))
-                        .thenComparingInt(problem -> problem.place().line())
-                        .thenComparingInt(problem -> problem.place().column()));
+        all.sort(Problem.inOrderOf(files));
         if (count > all.size()) {
             all.add(
                     Problem.of(

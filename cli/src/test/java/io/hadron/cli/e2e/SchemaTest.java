@@ -232,4 +232,28 @@ class SchemaTest {
         assertThat(run.err())
                 .containsOnlyOnce("Waiting for Stream/default/never: it does not exist");
     }
+
+    @Test
+    void aPlanHasOneProblemForEachMistakeInTheOrderOfTheFile() {
+        String yaml =
+                """
+                {kind: Group, metadata: {name: misspelled}, spec: {strem: broken}}
+                ---
+                {kind: Group, metadata: {name: misplaced}, stream: broken}
+                ---
+                {kind: Stream, metadata: {name: broken}, spec: {partitions: x}}
+                ---
+                {kind: Group, metadata: {name: sound}, spec: {stream: broken}}
+                ---
+                {kind: Group, metadata: {name: lost}, spec: {stream: absent}}
+                """;
+        JsonNode plan = NODE.runWith(yaml, "plan", "-f", "-", "-n", NODE.namespace()).json();
+        assertThat(plan.path("problems"))
+                .extracting(problem -> problem.path("line") + " " + problem.path("code").asText())
+                .containsExactly(
+                        "1 UNKNOWN_FIELD",
+                        "3 UNKNOWN_FIELD",
+                        "5 INVALID_VALUE",
+                        "9 UNKNOWN_STREAM");
+    }
 }

@@ -61,14 +61,17 @@ final class SchemaAnswers {
         DdlResult parsed = parse(request);
         MetadataView view = metadata.get();
         ChangeSet changes = changeSet(request, parsed);
-        Plan plan = Planner.plan(view, changes);
-        ChangeResponse.Builder response = SchemaWire.plan(plan);
+        Plan plan = Planner.plan(view, changes, parsed.broken());
+        List<Problem> problems = new ArrayList<>(plan.problems());
         if (plan.isApplicable()) {
-            response.addAllProblems(SchemaWire.problems(HeapNeed.refusals(view, command(changes))));
+            problems.addAll(HeapNeed.refusals(view, command(changes)));
         }
-        return response.addAllProblems(SchemaWire.problems(parsed.problems()))
-                .addAllProblems(SchemaWire.problems(sizes.problems(view, parsed.documents())))
-                .build();
+        problems.addAll(parsed.problems());
+        problems.addAll(sizes.problems(view, parsed.documents()));
+        problems.sort(
+                Problem.inOrderOf(
+                        request.getFilesList().stream().map(file -> file.getName()).toList()));
+        return SchemaWire.plan(plan).addAllProblems(SchemaWire.problems(problems)).build();
     }
 
     /** Reports the problems of the documents, without regard to the present schema. */

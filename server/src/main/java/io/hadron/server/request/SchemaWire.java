@@ -27,7 +27,7 @@ final class SchemaWire {
     static ChangeResponse.Builder plan(Plan plan) {
         ChangeResponse.Builder response = ChangeResponse.newBuilder();
         plan.changes().forEach(change -> response.addChanges(change(change, change.action())));
-        return response.addAllProblems(problems(plan.problems()));
+        return response;
     }
 
     /** The applied changes, with the differences from the plan. */
