@@ -14,6 +14,8 @@ import java.time.ZoneId;
 public final class Starts {
     public static final String LABEL = "first|latest|OFFSET|TIME";
 
+    private static final long FIRST_MICROS = 1_000_000_000_000_000L;
+
     private Starts() {}
 
     /**
@@ -64,7 +66,7 @@ public final class Starts {
      * @throws CommandFailure with the correct spellings of both meanings
      */
     public static void check(Session session, String option, StartAt start, String stream) {
-        if (!(start instanceof StartAt.Offset offset) || !TimeText.looksLikeTime(offset.value())) {
+        if (!mayBeTime(start)) {
             return;
         }
         long end =
@@ -72,16 +74,42 @@ public final class Starts {
                         .mapToLong(PartitionOffsets::committedEnd)
                         .max()
                         .orElse(0);
-        if (offset.value() > end) {
-            String number = Long.toString(offset.value());
+        check(option, start, stream, end);
+    }
+
+    /** Refuses an offset that looks like a time and lies beyond the given end of the stream. */
+    public static void check(String option, StartAt start, String stream, long end) {
+        if (start instanceof StartAt.Offset(long number) && number > end && mayBeTime(start)) {
+            long time = coarse(number);
             throw CommandFailure.usage(
                     option + " " + number + " is an offset, and " + stream + " ends at " + end,
-                    "for that time write @"
-                            + number
-                            + " or "
-                            + Instant.ofEpochMilli(TimeText.epochMs(offset.value()))
+                    "for that time write "
+                            + (isDate(number)
+                                    ? Long.toString(number).replaceAll("(....)(..)(..)", "$1-$2-$3")
+                                    : "@"
+                                            + time
+                                            + " or "
+                                            + Instant.ofEpochMilli(TimeText.epochMs(time)))
                             + "; for an offset, a number up to "
                             + end);
         }
+    }
+
+    /** Returns whether the start is an offset that could also be a date or a time since 1970. */
+    public static boolean mayBeTime(StartAt start) {
+        return start instanceof StartAt.Offset(long number)
+                && (isDate(number) || TimeText.looksLikeTime(coarse(number)));
+    }
+
+    private static boolean isDate(long number) {
+        return Long.toString(number).matches("20[0-9]{2}(0[1-9]|1[0-2])(0[1-9]|[12][0-9]|3[01])");
+    }
+
+    /**
+     * Converts microseconds and nanoseconds since 1970 to milliseconds. Leaves smaller numbers
+     * unchanged.
+     */
+    private static long coarse(long time) {
+        return time >= FIRST_MICROS ? coarse(time / 1_000) : time;
     }
 }

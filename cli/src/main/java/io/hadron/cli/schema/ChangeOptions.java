@@ -52,10 +52,13 @@ final class ChangeOptions {
                 allowDataLoss.stream()
                         .map(text -> ObjectNames.parse(session, text).toString())
                         .toList();
-        return ChangeSet.of(SourceFiles.read(session.env(), files))
-                .withNamespace(session.target().namespace())
-                .withAllowDataLoss(allowed)
-                .withBranch(branch, revision)
-                .withTakeOver(takeOver);
+        ChangeSet changes =
+                ChangeSet.of(SourceFiles.read(session.env(), files))
+                        .withNamespace(session.target().namespace())
+                        .withAllowDataLoss(allowed)
+                        .withBranch(branch, revision)
+                        .withTakeOver(takeOver);
+        GroupStarts.check(session, changes);
+        return changes;
     }
 }

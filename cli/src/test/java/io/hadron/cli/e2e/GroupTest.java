@@ -384,4 +384,20 @@ class GroupTest {
             assertThat(letter.path("timestamp").asLong()).isEqualTo(old);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {20260207, 1_770_458_400, 1_770_458_400_000_000L})
+    void anOffsetThatIsProbablyATimeIsRefused(long number) {
+        String namespace = NODE.namespaceWithOrders();
+        String yaml =
+                "{kind: Group, metadata: {name: g}, spec: {stream: orders, start: %d}}"
+                        .formatted(number);
+        for (CliRun run :
+                List.of(
+                        NODE.runWith(yaml, "apply", "-f", "-", "-n", namespace),
+                        NODE.run("peek", namespace + "/orders", "--from", Long.toString(number)))) {
+            assertThat(run.code()).isEqualTo(2);
+            assertThat(run.err()).contains(number + " is an offset", "2026-02-07");
+        }
+    }
 }

@@ -1,0 +1,61 @@
+package io.hadron.cli.schema;
+
+import io.hadron.cli.data.Starts;
+import io.hadron.cli.session.Session;
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StartPosition;
+import io.hadron.ddl.DdlParser;
+import io.hadron.ddl.SourceFile;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Refuses a new group whose start offset is probably a time: the group would silently start at the
+ * end. The command checks this because no single node knows the ends of all partitions.
+ */
+final class GroupStarts {
+    private static final Pattern LONG_NUMBER = Pattern.compile("[0-9]{8}");
+
+    private GroupStarts() {}
+
+    static void check(Session session, ChangeSet changes) {
+        // Loading the parser takes time, and few files can have such an offset.
+        List<SourceFile> files =
+                changes.files().stream()
+                        .filter(file -> LONG_NUMBER.matcher(file.text()).find())
+                        .map(file -> new SourceFile(file.name(), file.text()))
+                        .toList();
+        if (files.isEmpty() || Names.namespaceProblem(changes.namespace()) != null) {
+            return;
+        }
+        for (DesiredObject document :
+                DdlParser.parse(files, new NamespaceName(changes.namespace())).documents()) {
+            if (document instanceof DesiredObject.DesiredGroup group
+                    && group.spec().start() instanceof StartPosition.AtOffset(long offset)) {
+                check(session, group, StartAt.offset(offset));
+            }
+        }
+    }
+
+    private static void check(Session session, DesiredObject.DesiredGroup group, StartAt start) {
+        if (!Starts.mayBeTime(start) || exists(session, "Group", group.name())) {
+            return;
+        }
+        String field = group.origin().of("spec.start") + ": start";
+        QualifiedName stream = group.name().sibling(group.spec().stream());
+        if (exists(session, "Stream", stream)) {
+            Starts.check(session, field, start, stream.toString());
+        } else {
+            Starts.check(field, start, stream.toString(), 0);
+        }
+    }
+
+    private static boolean exists(Session session, String kind, QualifiedName name) {
+        return !session.admin().get(kind, name.namespace().value(), name.name().value()).isEmpty();
+    }
+}
