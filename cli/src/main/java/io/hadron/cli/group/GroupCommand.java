@@ -50,8 +50,14 @@ public final class GroupCommand {
         protected int run(Session session) {
             String given = session.options().namespace();
             List<GroupInfo> groups = session.admin().groups(given == null ? "" : given);
-            session.output().rows(groups.stream().map(GroupJson::brief).toList(), TABLE);
+            session.output().rows(groups.stream().map(group -> row(group, groups)).toList(), TABLE);
             return GroupJson.tell(session, groups);
+        }
+
+        /** The group of a redrive has no consumer that could lag. */
+        private static ObjectNode row(GroupInfo group, List<GroupInfo> all) {
+            ObjectNode row = GroupJson.brief(group);
+            return Redriving.isItsGroup(group, all) ? row.put("lag", 0).put("lagMs", 0) : row;
         }
     }
 

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Redriving {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int BATCH = 100;
+    private static final String PREFIX = "redrive.";
 
     /** A letter that is kept is delivered again after this time, to this redrive or a later one. */
     private static final Duration ASIDE = Duration.ofSeconds(2);
@@ -67,8 +68,17 @@ final class Redriving {
      * Returns the name of the group that remembers which letters of another group were sent back.
      */
     static String groupOf(String group) {
-        String name = "redrive." + group;
+        String name = PREFIX + group;
         return name.length() <= 100 ? name : name.substring(0, 100);
+    }
+
+    /** Returns whether a group only remembers the letters of one of the other groups. */
+    static boolean isItsGroup(GroupInfo group, List<GroupInfo> others) {
+        return group.name().startsWith(PREFIX)
+                && others.stream()
+                        .anyMatch(of ->
+                                of.namespace().equals(group.namespace())
+                                        && groupOf(of.name()).equals(group.name()));
     }
 
     /** Sends at most {@code most} letters. */

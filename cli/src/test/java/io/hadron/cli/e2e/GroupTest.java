@@ -225,6 +225,9 @@ class GroupTest {
         assertThat(NODE.run("peek", namespace + "/orders").lines())
                 .extracting(node -> node.path("value").asText())
                 .containsExactlyInAnyOrder("one", "three");
+        assertThat(NODE.run("group", "list", "-n", namespace).json())
+                .extracting(row -> row.path("name").asText() + " " + row.path("lag"))
+                .containsExactlyInAnyOrder("billing 2", "redrive.billing 0");
         CliRun elsewhere = NODE.run("dlq", "redrive", name, "--to", namespace + "/orders");
         assertThat(elsewhere.json().path("redriven").asInt()).isEqualTo(1);
         assertThat(elsewhere.json().path("kept").asInt()).isEqualTo(1);
