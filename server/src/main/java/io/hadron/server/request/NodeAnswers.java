@@ -68,15 +68,17 @@ final class NodeAnswers {
     /** Refuses a drain that could not end, but would keep new partitions away from the node. */
     private static void checkDrain(MetadataView view, NodeId id) throws RequestFailure {
         long stuck = Drains.stuck(view, id);
-        if (stuck > 0) {
+        if (stuck > 0 || Drains.isLast(view, id)) {
             throw new RequestFailure(
                     Failures.builder(
                                     ErrorCode.IN_USE,
                                     "node "
                                             + id
-                                            + " leads "
-                                            + stuck
-                                            + " control groups that no other node can lead now"
+                                            + (stuck == 0
+                                                    ? " is the last node that can lead"
+                                                    : " leads "
+                                                            + stuck
+                                                            + " control groups that no other node can lead now")
                                             + Drains.withheld(view))
                             .setAdvice(
                                     "Add a node, bring one back, or uncordon one; then drain. To stop this node for a moment, no drain is needed.")

@@ -30,6 +30,16 @@ public final class Drains {
                         .count();
     }
 
+    /** Whether all other nodes are down or draining. */
+    public static boolean isLast(MetadataView view, NodeId id) {
+        return view.node(id) != null
+                && view.nodes().stream()
+                        .noneMatch(node ->
+                                !node.id().equals(id)
+                                        && node.isUp()
+                                        && node.mode() != NodeMode.DRAINING);
+    }
+
     private static boolean canLead(MetadataView view, ControlGroup group, NodeId id, NodeId other) {
         NodeInfo node = view.node(other);
         return node != null

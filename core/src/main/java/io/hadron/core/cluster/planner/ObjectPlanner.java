@@ -180,7 +180,7 @@ final class ObjectPlanner {
                             + " replicas, there is room for "
                             + nodes
                             + Drains.withheld(state),
-                    now == null
+                    now == null && nodes > 0
                             ? "leave replicas out to get as many as possible, or add nodes"
                             : "add nodes first, or uncordon some; a node holds one replica at most");
         } else if (placed && up < (now == null ? GroupPair.majority(next.replicas()) : 1)) {

@@ -20,10 +20,12 @@ class DrainsTest {
     void theOnlyNodeCanNotBeDrained() {
         rig.join(1);
         assertThat(stuck(1)).as("it holds nothing").isZero();
+        assertThat(Drains.isLast(rig.scene.state, ClusterRig.node(1))).isTrue();
         rig.stream("live", 3, 1);
         assertThat(stuck(1)).isEqualTo(3);
         rig.join(1);
         assertThat(stuck(1)).isZero();
+        assertThat(Drains.isLast(rig.scene.state, ClusterRig.node(1))).isFalse();
         rig.lose(ClusterRig.node(2));
         assertThat(stuck(1)).isEqualTo(3);
     }
