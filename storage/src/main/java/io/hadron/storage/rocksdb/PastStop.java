@@ -95,8 +95,10 @@ record PastStop(How how, SyncMode mode, Witness.Testimony before, boolean vague)
             return null;
         }
         if (vague && expected - recovered <= recovered / CHANGES_OF_A_DELETED_LOG) {
-            log.info(
-                    "an older version closed the store and counted {} changes without effect: nothing is missing",
+            log.warn(
+                    "an older version closed the store and counted {} changes more than it holds. That version"
+                            + " miscounts after deleting a stream, so the store is opened. If this directory is a copy,"
+                            + " check that it is the newest one",
                     expected - recovered);
             return null;
         }
