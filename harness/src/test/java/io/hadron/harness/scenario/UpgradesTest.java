@@ -12,8 +12,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes, data and clients of the first released version work with the current one. The tests take
- * some minutes, so they run only with {@code -Dhadron.compat=true} or {@code ./hadron compat}.
+ * Nodes, data and clients of the first released version work with the current one. The test with
+ * three nodes takes some minutes, so it runs only with {@code -Dhadron.compat=true} or {@code
+ * ./hadron compat}.
  */
 class UpgradesTest {
     @TempDir private Path work;
