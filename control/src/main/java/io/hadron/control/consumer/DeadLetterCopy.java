@@ -155,7 +155,7 @@ record DeadLetterCopy(
         if (!origin.reason().isEmpty()) {
             headers.add(text(REASON, origin.reason()));
         }
-        if (original != null && restamped) {
+        if (original != null && (restamped || hasTimestamp(headers))) {
             headers.add(text(TIMESTAMP, Long.toString(original.timestamp())));
         }
         if (original == null) {
@@ -165,6 +165,14 @@ record DeadLetterCopy(
             headers.add(text(TRUNCATED, cut.what() + " left out: the copy would be too large"));
         }
         return headers;
+    }
+
+    /**
+     * Whether the original is a dead letter itself, whose header must not pass for that of the
+     * copy.
+     */
+    private static boolean hasTimestamp(List<RecordHeader> headers) {
+        return headers.stream().anyMatch(header -> header.key().equals(TIMESTAMP));
     }
 
     private static RecordHeader text(String key, String value) {
