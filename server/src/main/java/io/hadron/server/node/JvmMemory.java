@@ -42,7 +42,7 @@ final class JvmMemory {
                             + new DataSize(heap >> 20 << 20)
                             + ", but needs about "
                             + new DataSize(((need >> 20) + 1) << 20)
-                            + " for its partitions",
+                            + " for its partitions and consumer groups",
                     "Set HADRON_HEAP="
                             + HeapNeed.setting(need)
                             + " (in the image JAVA_TOOL_OPTIONS), and start the node again.");
