@@ -139,11 +139,17 @@ class AttemptsTest {
         try (HadronClient client = HadronClient.connect(NODE.url())) {
             String namespace = group(client, 50, "");
             try (CliProcess sub =
-                    new CliProcess(NODE.url(), "sub", namespace + "/work", "--group", "team")) {
+                    CliProcess.inScript(
+                            "{ \"$@\"; echo ended with $? >&2; } | head -n 2",
+                            NODE.url(),
+                            "sub",
+                            namespace + "/work",
+                            "--group",
+                            "team")) {
                 assertThat(sub.line()).contains("m0");
                 assertThat(sub.line()).contains("m1");
-                sub.closeOutput();
                 assertThat(sub.exitCode()).isZero();
+                assertThat(sub.messages()).contains("ended with 0");
             }
             assertThat(
                             client.admin()

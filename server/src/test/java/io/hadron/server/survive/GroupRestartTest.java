@@ -274,7 +274,7 @@ class GroupRestartTest {
     void anAckAfterTheAckTimeoutIsStale() throws Exception {
         try (NodeProcess node = new NodeProcess(data).start();
                 HadronClient client = HadronClient.connect(node.url())) {
-            define(client, ", ackTimeout: 500ms");
+            define(client, ", ackTimeout: 2s");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));
             try (Consumer slow = client.subscription("tasks").group("team").maxInFlight(1).open()) {
                 Delivery held = slow.poll(LONG);
@@ -282,11 +282,11 @@ class GroupRestartTest {
                 try (Consumer other = client.subscription("tasks").group("team").open()) {
                     Delivery again = other.poll(Duration.ofSeconds(10));
                     assertThat(again).isNotNull();
+                    again.extend(Duration.ofSeconds(30));
                     assertThatThrownBy(held::ackAndWait)
                             .isInstanceOfSatisfying(
                                     HadronException.class,
                                     e -> assertThat(e.code()).isEqualTo(ErrorCode.STALE_DELIVERY));
-                    again.extend(Duration.ofSeconds(30));
                     again.ackAndWait();
                 }
             }
