@@ -80,7 +80,9 @@ class ConnectionTest {
                         }
                     });
             server.start();
-            assertThatThrownBy(() -> soon("hadron://127.0.0.1:" + http.getLocalPort()).connect())
+            assertThatThrownBy(() ->
+                            HadronClient.builder("hadron://127.0.0.1:" + http.getLocalPort())
+                                    .connect())
                     .isInstanceOf(HadronException.Defect.class)
                     .hasMessageContaining("NOT_HADRON");
         }
@@ -92,7 +94,7 @@ class ConnectionTest {
             broker.silent = true;
             assertThatThrownBy(() ->
                             HadronClient.builder(broker.url())
-                                    .connectTimeout(Duration.ofMillis(200))
+                                    .connectTimeout(Duration.ofSeconds(1))
                                     .connect())
                     .isInstanceOf(HadronException.Unavailable.class)
                     .hasMessageContaining("did not answer the greeting");
@@ -136,7 +138,7 @@ class ConnectionTest {
         try (FakeBroker broker = new FakeBroker().stream("default/s", 1);
                 HadronClient client =
                         HadronClient.builder(broker.url())
-                                .requestTimeout(Duration.ofMillis(400))
+                                .requestTimeout(Duration.ofSeconds(2))
                                 .connect()) {
             AtomicInteger calls = new AtomicInteger();
             broker.refuse =

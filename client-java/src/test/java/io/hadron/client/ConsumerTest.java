@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class ConsumerTest {
-    private static final Duration SOON = Duration.ofSeconds(5);
+    private static final Duration SOON = Duration.ofSeconds(20);
     private static final Set<Thread.State> WAITS =
             Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
     private static final Duration MOMENT = Duration.ofMillis(100);

@@ -67,7 +67,7 @@ class NoticeTest {
     void aFullDiskIsTheReasonWhenTheTimeIsOver() {
         broker.onProduce = batch -> OnProduce.STORAGE_FULL;
         PublisherOptions brief =
-                PublisherOptions.defaults().withDeliveryTimeout(Duration.ofMillis(500));
+                PublisherOptions.defaults().withDeliveryTimeout(Duration.ofSeconds(2));
         try (Publisher publisher = client.publisher("shop/one", brief)) {
             assertThatThrownBy(() -> publisher.publish(Event.record("k", "v")))
                     .isInstanceOfSatisfying(

@@ -152,7 +152,7 @@ class RecordsTest {
         CliRun rest = NODE.run("sub", stream, "-g", "g", "--count", "3", "--timeout", "20s");
         assertThat(rest.lines()).hasSize(3);
         assertThat(rest.lines().getFirst().path("attempt").asInt()).isPositive();
-        CliRun none = NODE.run("sub", stream, "-g", "g", "--count", "1", "--timeout", "500ms");
+        CliRun none = NODE.run("sub", stream, "-g", "g", "--count", "1", "--timeout", "2s");
         assertThat(none.code()).isEqualTo(5);
         assertThat(none.err()).contains("0 of 1 records came");
     }

@@ -199,7 +199,7 @@ class SchemaTest {
 
     @Test
     void waitingHasAnEnd() {
-        CliRun run = NODE.run("wait", "Stream/nowhere/orders", "--timeout", "300ms");
+        CliRun run = NODE.run("wait", "Stream/nowhere/orders", "--timeout", "2s");
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("it does not exist");
         CliRun cluster = NODE.run("wait", "cluster", "--for", "whole");

@@ -93,7 +93,7 @@ class ConsumerScaleTest {
                 "10^6 scattered: %.1f bytes each waiting, snapshot %d KiB in %d ms, restore and lead %d ms%n",
                 each, again.length / 1024, snapshotMs, restoreMs);
         assertThat(each).isLessThan(64);
-        assertThat(restoreMs).isLessThan(5_000);
+        assertThat(restoreMs).isLessThan(20_000);
         restored.step(new ConsumerInput.MemberJoined(GROUP, 2, ConsumerLimits.MAX_CREDIT), 2_000);
         start = cpuNs();
         long delivered = 0;

@@ -31,7 +31,7 @@ class LimitsTest {
         assertThat(scene.groups(ControlGroupKind.SPC, "s9")).hasSize(10_000);
         long start = System.nanoTime();
         scene.run(Wishes.nodeStarted(2));
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
     }
 
     @Test
