@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * ports.
  */
 final class NodeProcess implements AutoCloseable {
+    static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private final Path data;
     private final Map<String, String> settings = new TreeMap<>();
     private final List<String> jvmFlags = new ArrayList<>();
@@ -35,6 +37,14 @@ final class NodeProcess implements AutoCloseable {
     private int adminPort;
 
     NodeProcess(Path data) {
+        this(data, ClassArchive.FLAGS);
+    }
+
+    /**
+     * @param classFlags the flags with which the JVM finds its classes
+     */
+    NodeProcess(Path data, List<String> classFlags) {
+        jvmFlags.addAll(classFlags);
         this.data = data;
         set("HADRON_LISTEN_PORT", Integer.toString(port));
         set("HADRON_NODE_DATA", data.toString());
@@ -123,15 +133,14 @@ final class NodeProcess implements AutoCloseable {
         List<String> words = new ArrayList<>(prefix);
         words.addAll(
                 List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        JAVA,
                         "--enable-native-access=ALL-UNNAMED",
                         "--sun-misc-unsafe-memory-access=allow",
                         "-Xmx384m",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1"));
         words.addAll(jvmFlags);
-        words.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), ServerMain.class.getName()));
+        words.add(ServerMain.class.getName());
         words.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
         builder.environment().putAll(settings);
