@@ -63,7 +63,9 @@ public final class FaultProxy implements AutoCloseable {
         try {
             while (true) {
                 Socket dialed = listener.accept();
-                Thread.ofVirtual().name("proxy-open").start(() -> open(dialed));
+                // Reading /proc blocks the carrier of a virtual thread. Many new connections would
+                // then stop the traffic of all open ones.
+                Thread.ofPlatform().daemon(true).name("proxy-open").start(() -> open(dialed));
             }
         } catch (IOException _) {
             // the proxy was closed
