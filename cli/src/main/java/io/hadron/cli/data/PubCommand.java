@@ -78,6 +78,8 @@ public final class PubCommand extends CliCommand {
             description = "Print a summary instead of receipts.")
     private boolean quiet;
 
+    private boolean firstLine = true;
+
     @Override
     protected int run(Session session) throws Exception {
         if (file != null && !values.isEmpty()) {
@@ -100,11 +102,31 @@ public final class PubCommand extends CliCommand {
                                         new LineReader(
                                                 input.text(), () -> longestLine(session, name)),
                                         ndjson,
-                                        line -> event(line, all));
+                                        line -> event(checked(session, line), all));
                 long total = input == null ? -1 : input.total();
                 return new Publishing(session, publisher, source, quiet, total).run();
             }
         }
+    }
+
+    /** Warns if the first line shows that the file is probably split in the wrong places. */
+    private byte[] checked(Session session, byte[] line) {
+        if (firstLine) {
+            firstLine = false;
+            String head =
+                    new String(
+                            line, 0, Math.min(line.length, 64 << 10), StandardCharsets.ISO_8859_1);
+            if (head.matches("(?s)\\x00?(\\p{Print}\\x00){3}.*")) {
+                session.say(
+                        "The input looks like UTF-16 without a byte-order mark, and is not converted;"
+                                + " iconv -f UTF-16 -t UTF-8 does that.");
+            } else if (head.indexOf('\r') >= 0) {
+                session.say(
+                        "The first line contains a carriage return, which does not end a record;"
+                                + " tr '\\r' '\\n' converts such line ends.");
+            }
+        }
+        return line;
     }
 
     private static List<byte[]> utf8(List<String> values) {

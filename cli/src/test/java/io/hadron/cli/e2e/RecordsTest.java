@@ -308,4 +308,13 @@ class RecordsTest {
                 .extracting(line -> line.path("value").asText())
                 .containsExactly("1e99999999999", " 1.0e1");
     }
+
+    @Test
+    void aFileThatIsProbablySplitWronglyGetsAWarning() {
+        String stream = NODE.namespaceWithOrders() + "/orders";
+        assertThat(NODE.runWith("one\rtwo\r", "pub", stream).err()).contains("carriage return");
+        assertThat(NODE.runWith("o\0n\0e\0\n\0", "pub", stream).err()).contains("UTF-16");
+        assertThat(NODE.runWith("one\r\ntwo\r\n", "pub", stream).err())
+                .doesNotContain("carriage return", "UTF-16");
+    }
 }
