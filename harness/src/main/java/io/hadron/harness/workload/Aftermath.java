@@ -27,11 +27,18 @@ public final class Aftermath {
         this.spec = spec;
     }
 
-    /** Waits until the group has processed all records. Returns false if that takes too long. */
+    /**
+     * Waits until the group has processed all records. Returns false after a minute without
+     * progress.
+     */
     public boolean awaitDrained() throws InterruptedException {
-        long deadline = System.nanoTime() + DEADLINE_NANOS;
-        while (spec.hasGroup() && !isDrained()) {
-            if (System.nanoTime() > deadline) {
+        long least = Long.MAX_VALUE;
+        long progressNanos = 0;
+        for (long left = unfinished(); left > 0; left = unfinished()) {
+            if (left < least) {
+                least = left;
+                progressNanos = System.nanoTime();
+            } else if (System.nanoTime() - progressNanos > DEADLINE_NANOS) {
                 return false;
             }
             Thread.sleep(50);
@@ -39,11 +46,15 @@ public final class Aftermath {
         return true;
     }
 
-    private boolean isDrained() {
+    private long unfinished() {
+        if (!spec.hasGroup()) {
+            return 0;
+        }
         return client.admin().group(WorkloadSpec.GROUP).partitions().stream()
-                .allMatch(p ->
-                        p.counts().outstanding() == 0
-                                && p.offsets().head() == p.offsets().committedEnd());
+                .mapToLong(p ->
+                        p.counts().outstanding()
+                                + Math.abs(p.offsets().committedEnd() - p.offsets().head()))
+                .sum();
     }
 
     /** Returns the group's position, for messages. */
