@@ -207,12 +207,12 @@ final class BatchAssembler implements AutoCloseable {
 
     /**
      * Writes batches to the present payload file if they are still at their old place. Skips
-     * batches that were deleted or moved, and batches of logs that the present commit changes.
+     * batches that were deleted or moved. Must precede the writes of the commit, so that their
+     * deletions apply to the moved batches too.
      */
     void add(Relocation relocation) throws RocksDBException, IOException {
         for (Relocation.MovedBatch moved : relocation.batches()) {
-            StoredLog log = logs.get(moved.group());
-            if (log != null && !touched.contains(log) && isThere(moved)) {
+            if (logs.get(moved.group()) != null && isThere(moved)) {
                 ByteBuffer payload = moved.payload();
                 long base = BatchFrame.baseOffset(payload, 0);
                 key.clear().put(moved.key()).flip();

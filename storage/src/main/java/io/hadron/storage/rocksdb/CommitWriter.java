@@ -153,8 +153,8 @@ final class CommitWriter {
                         queuedBytes.get() >= policy.commitBytes()
                                 ? policy.batchBytes()
                                 : Integer.MAX_VALUE);
-                carried = gather(first);
                 gatherChore();
+                carried = gather(first);
                 commit();
             }
         } catch (RocksDBException | IOException | RuntimeException | Error e) {
@@ -205,6 +205,10 @@ final class CommitWriter {
         return null;
     }
 
+    /**
+     * Starts the batch with internal work. The work comes first because it reads the database,
+     * which does not show the writes of the present commit.
+     */
     private void gatherChore() throws RocksDBException, IOException {
         Chore next = chores.poll();
         if (next != null) {

@@ -11,8 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,6 +182,42 @@ class GivenBackTest {
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(fixture.payloadFiles()).isEmpty());
         }
+    }
+
+    /** The batches that keep the files alive belong to a log that every commit appends to. */
+    @Test
+    void payloadFilesWithBatchesOfALogThatNeverRests() throws Exception {
+        fixture.payloads = new PayloadPolicy(0, 1000, 4 * Fixture.MIB);
+        try (RocksStore store = fixture.create()) {
+            fill(store, List.of(2L), 100 * Fixture.MIB, 8000);
+            int before = fixture.payloadFiles().size();
+            AtomicBoolean going = new AtomicBoolean(true);
+            CountDownLatch ended = new CountDownLatch(1);
+            appendInEveryCommit(store, going, ended);
+            try {
+                fixture.write(store, new StoreOp.DropLog(2));
+                Awaitility.await()
+                        .atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() ->
+                                assertThat(fixture.payloadFiles()).hasSizeLessThan(before / 2));
+            } finally {
+                going.set(false);
+                assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
+            }
+            assertThat(Fixture.problems(store, KEPT)).isEmpty();
+            assertThat(fixture.faults).isEmpty();
+        }
+    }
+
+    /** A completion runs on the writer's thread, so its append is queued before the next commit. */
+    private void appendInEveryCommit(RocksStore store, AtomicBoolean going, CountDownLatch ended) {
+        if (!going.get()) {
+            ended.countDown();
+            return;
+        }
+        StoreOp batch = Batches.append(KEPT, store.bounds(KEPT).end(), 1, 10, random);
+        store.submit(
+                new StoreWrite(List.of(batch), () -> appendInEveryCommit(store, going, ended)));
     }
 
     /** Consumer groups keep large states, and their logs are short. */
