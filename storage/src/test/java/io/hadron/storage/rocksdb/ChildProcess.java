@@ -10,11 +10,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Starts a {@link StoreChild} out of a test, which has a directory for what it leaves behind. */
 final class ChildProcess {
     /** Every batch goes to a payload file. */
     static final Map<String, String> POINTING = Map.of("STORE_CHILD", "pointing");
+
+    private static final int MAX_MINUTES = 2;
 
     private ChildProcess() {}
 
@@ -36,7 +40,11 @@ final class ChildProcess {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(dir.resolve("stderr").toFile());
         builder.environment().putAll(environment);
-        return builder.start();
+        Process child = builder.start();
+        // A test that reads the child's output cannot be interrupted, and the load fills the disk.
+        CompletableFuture.delayedExecutor(MAX_MINUTES, TimeUnit.MINUTES)
+                .execute(child.toHandle()::destroyForcibly);
+        return child;
     }
 
     /** What it had to say, for a message. */

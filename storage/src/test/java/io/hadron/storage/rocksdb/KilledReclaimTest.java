@@ -81,7 +81,9 @@ class KilledReclaimTest {
                 }
             }
         }
-        assertThat(killed).as(() -> ChildProcess.stderr(dir)).isTrue();
+        assertThat(killed)
+                .as(() -> "the store has freed " + freed + " files " + ChildProcess.stderr(dir))
+                .isTrue();
         assertThat(child.waitFor(30, TimeUnit.SECONDS)).isTrue();
     }
 
