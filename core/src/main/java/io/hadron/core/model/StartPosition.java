@@ -79,6 +79,14 @@ public sealed interface StartPosition {
     }
 
     private static Instant time(String text) {
+        if (text.matches("-?([0-9]{1,9} ?(ms|s|m|h|d)){1,5}")) {
+            throw new IllegalArgumentException(
+                    Names.quoted(text)
+                            + " is relative to now, so the document would differ at each apply;"
+                            + " write a time such as 2026-01-31T08:00:00Z, or move the group with"
+                            + " hadron group seek GROUP --to "
+                            + text);
+        }
         try {
             return TimeText.parse(text, ZoneOffset.UTC);
         } catch (IllegalArgumentException e) {

@@ -146,4 +146,12 @@ class TextFormsTest {
         assertThat(backoff.delayAfter(Integer.MAX_VALUE)).isEqualTo(Duration.ofSeconds(5));
         assertThat(new Backoff(Duration.ZERO, Duration.ZERO).delayAfter(9)).isZero();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"15m", "-15m", "1h30m"})
+    void aRelativeStartIsRefusedWithTheCommandThatTakesIt(String text) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> StartPosition.parse(text))
+                .withMessageContaining("group seek GROUP --to " + text);
+    }
 }
