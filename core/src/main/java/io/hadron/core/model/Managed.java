@@ -12,6 +12,12 @@ public record Managed(String branch, long revision) {
         if (problem != null) {
             throw new IllegalArgumentException("branch " + Names.quoted(branch) + ": " + problem);
         }
+        if (revision == 0) {
+            throw new IllegalArgumentException(
+                    "branch "
+                            + Names.quoted(branch)
+                            + " needs a revision: a number from 1 that grows with each deployment");
+        }
         Range.check("revision", revision, 1, Long.MAX_VALUE);
     }
 

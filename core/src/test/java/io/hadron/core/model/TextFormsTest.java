@@ -154,4 +154,11 @@ class TextFormsTest {
                 .isThrownBy(() -> StartPosition.parse(text))
                 .withMessageContaining("group seek GROUP --to " + text);
     }
+
+    @Test
+    void aBranchWithoutARevisionAsksForOne() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Managed("main", 0))
+                .withMessageContaining("needs a revision");
+    }
 }
