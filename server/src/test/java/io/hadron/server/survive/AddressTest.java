@@ -1,10 +1,13 @@
 package io.hadron.server.survive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.HadronClient;
 import io.hadron.server.dev.LocalPorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -13,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that start again at other addresses, as pods or restored machines do. */
 @Timeout(600)
@@ -40,18 +45,25 @@ class AddressTest {
     }
 
     /** Nobody is where anybody looks: only the configuration says where the others are. */
-    @Test
-    void allMeetAtTheAddressesThatTheyAreTold() throws Exception {
+    @ParameterizedTest(name = "IPv6: {0}")
+    @ValueSource(booleans = {false, true})
+    void allMeetAtTheAddressesThatTheyAreTold(boolean ipv6) throws Exception {
+        assumeTrue(
+                !ipv6 || NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null,
+                "this machine has no IPv6");
         try (ClusterProcesses cluster = ClusterProcesses.start(folder, 3)) {
             String addresses =
                     IntStream.rangeClosed(1, 3)
-                            .mapToObj(i -> "127.0.1.2" + i + ":" + cluster.node(i).port())
+                            .mapToObj(i ->
+                                    (ipv6 ? "[::1]" : "127.0.1.2" + i)
+                                            + ":"
+                                            + cluster.node(i).port())
                             .collect(Collectors.joining(","));
             for (int i = 1; i <= 3; i++) {
                 cluster.node(i).kill();
             }
             for (int i = 1; i <= 3; i++) {
-                move(cluster.node(i), "127.0.1.2" + i)
+                move(cluster.node(i), ipv6 ? "::1" : "127.0.1.2" + i)
                         .set("HADRON_CLUSTER_JOIN", addresses)
                         .begin();
             }
