@@ -24,6 +24,8 @@ final class DamagedLogs {
     /** Less than one batch, so that only a record acknowledged just now is missing. */
     private static final int TAIL_BYTES = 2_048;
 
+    private static final int MOST_TAIL_BYTES = 64 * TAIL_BYTES;
+
     private DamagedLogs() {}
 
     static List<Scenario> all() {
@@ -79,36 +81,52 @@ final class DamagedLogs {
                     Rot.delete(log(node));
                     refuses(trial, stage, node, "the database recovered up to change");
                 }
-                default -> {
-                    Rot.cutBytes(log(node), TAIL_BYTES);
-                    lacksItsLastMoment(trial, stage, node);
-                }
+                default -> lacksItsLastMoment(trial, stage, node);
             }
         }
         Replicas.finish(trial, stage);
     }
 
     /**
-     * Starts a node whose log lacks its last records. They are newer than the witness file, so only
-     * the leaders that received their acknowledgement can notice the loss.
+     * Starts a node whose log lacks its last records. They are usually newer than the witness file,
+     * so only the leaders that received their acknowledgement can notice the loss.
+     *
+     * <p>A node that is killed between a write and its acknowledgement loses nothing that a leader
+     * knows of. The fault is then repeated with a longer tail.
      */
-    private static void lacksItsLastMoment(Trial trial, Stage stage, Node node) throws Exception {
-        node.start();
-        boolean told =
-                Stage.await(
-                        Stage.SHOWS_WITHIN,
-                        () ->
-                                stage.cluster().nodes().stream()
-                                        .anyMatch(each -> each.log().contains("it has forgotten")));
-        trial.expect(
-                told,
-                "nobody notices that " + node.name() + " lacks records that it has acknowledged");
-        trial.note(
-                node.name()
-                        + " lacks its last records: "
-                        + (told ? "its leaders report it" : "nobody reports it"));
-        stage.awaitServing();
-        stage.awaitWhole();
+    private static void lacksItsLastMoment(Trial trial, Stage stage, Node first) throws Exception {
+        for (int bytes = TAIL_BYTES; bytes <= MOST_TAIL_BYTES; bytes *= 4) {
+            Node node = bytes == TAIL_BYTES ? first : deadFollower(stage);
+            Rot.cutBytes(log(node), bytes);
+            List<String> before = reportsOfLoss(stage);
+            node.begin();
+            if (!node.awaitReadyOrExit()) {
+                refuses(trial, stage, node, "up to change");
+                return;
+            }
+            boolean told =
+                    Stage.await(
+                            Stage.SHOWS_WITHIN, () -> !before.containsAll(reportsOfLoss(stage)));
+            trial.note(
+                    "%s lacks its last %d bytes: %s"
+                            .formatted(
+                                    node.name(),
+                                    bytes,
+                                    told ? "its leaders report it" : "no leader reports it"));
+            stage.awaitServing();
+            stage.awaitWhole();
+            if (told) {
+                return;
+            }
+        }
+        trial.problem("no leader notices that a node lacks records that it has acknowledged");
+    }
+
+    private static List<String> reportsOfLoss(Stage stage) {
+        return stage.cluster().nodes().stream()
+                .flatMap(node -> node.log().lines())
+                .filter(line -> line.contains("it has forgotten"))
+                .toList();
     }
 
     static void torn(Trial trial) throws Exception {
