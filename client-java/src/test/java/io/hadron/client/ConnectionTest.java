@@ -151,7 +151,7 @@ class ConnectionTest {
             assertThatThrownBy(() -> client.admin().status())
                     .isInstanceOf(HadronException.Unavailable.class)
                     .hasMessageContaining("gave up after")
-                    .hasMessageContaining("STATUS")
+                    .hasMessageContaining("the status request")
                     .hasMessageContaining("NOT_READY");
         }
     }

@@ -36,7 +36,7 @@ record EachLeader(Lane lane, List<String> streams, Duration patience) {
      */
     <M extends MessageLite, T> CompletableFuture<T> ask(Question<M, T> question) {
         return lane.retrying(
-                question.method.name(),
+                Calls.nameOf(question.method),
                 patience,
                 () ->
                         lane.call(

@@ -71,7 +71,7 @@ final class GroupCalls {
                 lane,
                 () ->
                         lane.retrying(
-                                survey.method().name(),
+                                Calls.nameOf(survey.method()),
                                 patience,
                                 () ->
                                         survey.ask(patience)

@@ -9,6 +9,7 @@ import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -41,6 +42,11 @@ public final class Calls {
                     }
                 });
         return result;
+    }
+
+    /** Returns the name of a request for messages, such as "the group list request". */
+    public static String nameOf(Method method) {
+        return "the " + method.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " request";
     }
 
     /** Unwraps the client's exception from a failed future. */

@@ -250,7 +250,7 @@ public final class Lane {
     public <M extends MessageLite> CompletableFuture<M> call(
             Method method, MessageLite request, Parser<M> parser) {
         return retrying(
-                method.name(),
+                Calls.nameOf(method),
                 options.requestTimeout(),
                 () -> callOnce(method, request, parser, options.requestTimeout()));
     }
@@ -269,7 +269,7 @@ public final class Lane {
             LeaderCall<M> call, LongFunction<MessageLite> request) {
         Duration timeout = options.requestTimeout();
         return retrying(
-                call.method.name(),
+                Calls.nameOf(call.method) + " to " + call.stream + "/" + call.partition,
                 timeout,
                 () ->
                         route(call.stream, call.partition)
