@@ -247,4 +247,30 @@ class NoticeTest {
                             e -> assertThat(e.outcome()).isEqualTo(expected));
         }
     }
+
+    @Test
+    void aLateAttemptGetsOnlyTheRestOfTheTimeout() {
+        Duration timeout = Duration.ofSeconds(8);
+        Duration refusing = Duration.ofSeconds(4);
+        try (HadronClient brief =
+                HadronClient.builder(broker.url()).requestTimeout(timeout).connect()) {
+            long start = System.nanoTime();
+            broker.ignore = method -> method == Method.APPLY;
+            broker.refuse =
+                    method ->
+                            method == Method.APPLY && System.nanoTime() - start < refusing.toNanos()
+                                    ? ErrorCode.UNAVAILABLE
+                                    : null;
+
+            assertThatThrownBy(() -> brief.admin().apply(ChangeSet.of("a.yaml", "")))
+                    .hasMessageContaining("the apply request: gave up")
+                    .isInstanceOfSatisfying(
+                            HadronException.class,
+                            e ->
+                                    assertThat(e.outcome())
+                                            .isEqualTo(HadronException.Outcome.UNKNOWN));
+            assertThat(Duration.ofNanos(System.nanoTime() - start))
+                    .isLessThan(refusing.plus(timeout));
+        }
+    }
 }

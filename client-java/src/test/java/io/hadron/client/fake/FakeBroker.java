@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,10 @@ public final class FakeBroker implements AutoCloseable {
 
     public volatile Function<Produce, OnProduce> onProduce = p -> OnProduce.APPLY;
     public volatile Function<Method, @Nullable ErrorCode> refuse = m -> null;
+
+    /** Requests that get no answer, unless they are refused. */
+    public volatile Predicate<Method> ignore = m -> false;
+
     public volatile int heartbeatMs = 500;
     public volatile boolean silent;
     public volatile @Nullable Failure trouble; // sent with pings

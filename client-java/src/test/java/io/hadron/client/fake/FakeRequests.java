@@ -54,6 +54,9 @@ final class FakeRequests {
             session.fail(method, id, refusal, Outcome.DEFINITE);
             return;
         }
+        if (broker.ignore.test(method)) {
+            return;
+        }
         switch (method) {
             case METADATA ->
                     session.respond(

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * on the event loop, and their futures complete there.
  */
 public final class Lane {
+    /** Lets the last attempt of a request get its answer, which can make the outcome definite. */
+    private static final Duration SHORTEST_ATTEMPT = Duration.ofSeconds(2);
+
     private final EventLoop loop;
     private final ClientOptions options;
     private final NodeLinks links;
@@ -249,10 +252,11 @@ public final class Lane {
      */
     public <M extends MessageLite> CompletableFuture<M> call(
             Method method, MessageLite request, Parser<M> parser) {
+        long startNanos = System.nanoTime();
         return retrying(
                 Calls.nameOf(method),
                 options.requestTimeout(),
-                () -> callOnce(method, request, parser, options.requestTimeout()));
+                () -> callOnce(method, request, parser, attemptTimeout(startNanos)));
     }
 
     /** A request that only the leader of a partition can answer. */
@@ -267,10 +271,10 @@ public final class Lane {
      */
     public <M extends MessageLite> CompletableFuture<M> callLeader(
             LeaderCall<M> call, LongFunction<MessageLite> request) {
-        Duration timeout = options.requestTimeout();
+        long startNanos = System.nanoTime();
         return retrying(
                 Calls.nameOf(call.method) + " to " + call.stream + "/" + call.partition,
-                timeout,
+                options.requestTimeout(),
                 () ->
                         route(call.stream, call.partition)
                                 .thenCompose(to ->
@@ -279,12 +283,20 @@ public final class Lane {
                                                 call.method,
                                                 request.apply(to.group()),
                                                 call.parser,
-                                                timeout))
+                                                attemptTimeout(startNanos)))
                                 .whenComplete((answer, error) -> {
                                     if (error != null) {
                                         doubt(call.stream, call.partition, Calls.errorOf(error));
                                     }
                                 }));
+    }
+
+    /** Returns the rest of the request timeout, so that a late attempt does not double the wait. */
+    private Duration attemptTimeout(long startNanos) {
+        Duration whole = options.requestTimeout();
+        Duration left = whole.minusNanos(System.nanoTime() - startNanos);
+        Duration least = whole.compareTo(SHORTEST_ATTEMPT) < 0 ? whole : SHORTEST_ATTEMPT;
+        return left.compareTo(least) < 0 ? least : left;
     }
 
     /**
