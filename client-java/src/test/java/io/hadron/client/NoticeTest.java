@@ -266,6 +266,9 @@ class NoticeTest {
                     .hasMessageContaining("the apply request: gave up")
                     .isInstanceOfSatisfying(
                             HadronException.class,
+                            e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
+                    .isInstanceOfSatisfying(
+                            HadronException.class,
                             e ->
                                     assertThat(e.outcome())
                                             .isEqualTo(HadronException.Outcome.UNKNOWN));

@@ -60,6 +60,7 @@ final class Retry<T> {
             return;
         }
         HadronException error = Calls.errorOf(failure);
+        HadronException previous = lastError;
         lastError = error;
         mayHaveTakenEffect |= error.outcome() == Outcome.UNKNOWN;
         if (!error.retryable()) {
@@ -69,7 +70,7 @@ final class Retry<T> {
         long waitMs = backoff.nextMs(error.fault().retryAfter());
         long leftMs = leftMs();
         if (waitMs >= leftMs) {
-            result.completeExceptionally(timedOut(error));
+            result.completeExceptionally(timedOut(error, previous));
             return;
         }
         wait.meets(error, leftMs);
@@ -103,14 +104,17 @@ final class Retry<T> {
 
     /**
      * Names the last error as the reason. If the last attempt got no answer, names the problem that
-     * the node has reported.
+     * the node has reported, or else the error of the previous attempt.
      */
-    private HadronException timedOut(HadronException last) {
-        boolean unanswered = last.code() == ErrorCode.CONNECTION_LOST;
-        Fault reason =
-                unanswered && last.getCause() instanceof HadronException told
-                        ? told.fault()
-                        : last.fault();
+    private HadronException timedOut(HadronException last, @Nullable HadronException previous) {
+        Fault reason = last.fault();
+        if (last.code() == ErrorCode.CONNECTION_LOST) {
+            if (last.getCause() instanceof HadronException told) {
+                reason = told.fault();
+            } else if (previous != null) {
+                reason = previous.fault();
+            }
+        }
         Outcome outcome = mayHaveTakenEffect ? Outcome.UNKNOWN : Outcome.DEFINITE;
         String tried =
                 what
