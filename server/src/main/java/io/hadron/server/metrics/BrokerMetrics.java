@@ -92,7 +92,8 @@ public final class BrokerMetrics implements AutoCloseable {
 
     /** Registers a counter that another class maintains. */
     public void counter(String name, String help, LongSupplier value) {
-        FunctionCounter.builder(name, value, LongSupplier::getAsLong)
+        // Micrometer holds the observed object weakly, and the function strongly.
+        FunctionCounter.builder(name, registry, _ -> value.getAsLong())
                 .description(help)
                 .register(registry);
     }

@@ -1,5 +1,6 @@
 package io.hadron.server.admin;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.proto.frame.Method;
@@ -130,5 +131,14 @@ class AdminServerTest {
         } catch (IOException e) {
             return ""; // closed by a reset
         }
+    }
+
+    @Test
+    void aCounterOutlivesAGarbageCollection() {
+        AtomicLong count = new AtomicLong();
+        metrics.counter("hadron.test", "A counter", count::get);
+        System.gc();
+        count.set(7);
+        assertThat(metrics.scrape()).contains("hadron_test_total 7");
     }
 }
