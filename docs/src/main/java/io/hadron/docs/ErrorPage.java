@@ -41,7 +41,8 @@ final class ErrorPage {
                     new Block(200, 299, "Leadership and replication"),
                     new Block(300, 399, "Publishing and storage"),
                     new Block(400, 499, "Consumer groups"),
-                    new Block(500, Integer.MAX_VALUE, "Other"));
+                    new Block(500, 599, "Transactions"),
+                    new Block(600, Integer.MAX_VALUE, "Other"));
 
     private ErrorPage() {}
 

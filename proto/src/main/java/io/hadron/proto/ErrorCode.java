@@ -343,6 +343,56 @@ public enum ErrorCode {
             "The consumer group has too many consumers on the partition.",
             "Close some consumers; a group may have 10,000 on one partition."),
 
+    // 500-599: transactions
+    ROLLED_BACK(
+            500,
+            true,
+            false,
+            "The transaction was rolled back: none of its records or acks take effect.",
+            "Run it again; inTransaction does so if the cause is temporary."),
+    TRANSACTION_EXPIRED(
+            501,
+            false,
+            false,
+            "The transaction was open for longer than its time limit.",
+            "Commit sooner, or begin it with a longer timeout, up to 15 minutes."),
+    TRANSACTION_ABORTED(
+            502,
+            false,
+            false,
+            "An operator, a request for its outcome, or retention ended the open transaction.",
+            "The message names the cause."),
+    TRANSACTION_ENDED(
+            503,
+            false,
+            false,
+            "The transaction has already ended, or its commit has begun.",
+            "Begin a new transaction; hadron tx outcome ID tells the outcome of this one."),
+    TRANSACTION_TOO_LARGE(
+            504,
+            false,
+            false,
+            "The transaction exceeds a limit on its records, bytes, statements or partitions.",
+            "Split the work into several transactions."),
+    TOO_MANY_TRANSACTIONS(
+            505,
+            true,
+            false,
+            "The client or the controller has too many unfinished transactions.",
+            "Commit or close transactions; hadron tx list shows them."),
+    UNKNOWN_TRANSACTION(
+            506,
+            false,
+            false,
+            "The cluster has never given out this transaction id.",
+            "Check the id and the cluster."),
+    MESSAGE_LOCKED(
+            507,
+            true,
+            false,
+            "The ack of the message is part of a transaction whose end the group has not seen yet.",
+            "None needed: clients try again."),
+
     INTERNAL(
             900,
             false,

@@ -181,6 +181,26 @@ public final class BatchBuilder {
         return build(producer, compression, 0);
     }
 
+    /**
+     * As {@link #build(ProducerStamp, Compression)}, for an uncompressed batch of a transaction.
+     */
+    public ByteBuffer buildIntent(long transaction) {
+        return build(
+                new ProducerStamp(transaction, (short) 0, 0),
+                Compression.NONE,
+                RecordBatchLayout.TRANSACTIONAL_FLAG);
+    }
+
+    /** Copies the unfinished batch to the start of a larger buffer, and continues there. */
+    public void moveTo(ByteBuffer larger) {
+        BatchView.requireBigEndian(larger);
+        larger.put(0, requireBegun(), start, at - start);
+        buffer = larger;
+        at -= start;
+        start = 0;
+        limit = larger.limit();
+    }
+
     ByteBuffer build(ProducerStamp producer, Compression compression, int flags) {
         ByteBuffer target = requireBegun();
         if (count == 0) {

@@ -3,6 +3,7 @@ package io.hadron.proto.batch;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Control batches, which leaders write for their own use. Each takes one offset, and consumers
@@ -15,6 +16,15 @@ public final class ControlBatch {
     /** The type of the first batch of a term. Its value is the full term as an int64. */
     public static final short TERM_START = 100;
 
+    /** The type of a marker: it keeps or drops batches of transactions. */
+    public static final short MARKER = 101;
+
+    /** The type of the entries of a transaction controller. */
+    public static final short DECISIONS = 102;
+
+    /** The type of the batch that a reader gets in place of a hidden one. It is never stored. */
+    public static final short GAP = 103;
+
     private static final short VERSION = 0;
     private static final int KEY_BYTES = 4;
 
@@ -26,36 +36,52 @@ public final class ControlBatch {
      */
     public static ByteBuffer termStart(long term, long timestamp) {
         byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(term).array();
-        ByteBuffer batch = control(TERM_START, value, timestamp);
+        ByteBuffer batch = of(TERM_START, value, timestamp);
         BatchView.setLeaderEpoch(batch, 0, RecordBatchLayout.leaderEpochOf(term));
         return batch;
     }
 
     /** Returns the full term if the batch is a term start, otherwise an empty result. */
     public static OptionalLong readTermStart(BatchView batch) {
+        ByteBuffer value = valueOf(batch, TERM_START);
+        if (value == null) {
+            return OptionalLong.empty();
+        }
+        if (value.remaining() != Long.BYTES) {
+            throw new BatchFormatException(
+                    BatchProblem.RECORD_CORRUPT, "the term is missing in a term-start batch");
+        }
+        return OptionalLong.of(value.getLong());
+    }
+
+    /** Returns the value of a control batch, or null if the batch has another type. */
+    public static @Nullable ByteBuffer valueOf(BatchView batch, short type) {
         if (!batch.isControl()
                 || batch.compression() != Compression.NONE
                 || batch.recordCount() != 1) {
-            return OptionalLong.empty();
+            return null;
         }
         RecordInput input = open(batch);
         if (input.readVarint() != KEY_BYTES
                 || readShort(input) != VERSION
-                || readShort(input) != TERM_START) {
-            return OptionalLong.empty();
+                || readShort(input) != type) {
+            return null;
         }
-        if (input.readVarint() != Long.BYTES) {
+        int size = input.readVarint();
+        if (size < 0 || size > batch.sizeBytes()) {
             throw new BatchFormatException(
-                    BatchProblem.RECORD_CORRUPT, "the term is missing in a term-start batch");
+                    BatchProblem.RECORD_CORRUPT,
+                    "a control batch has a value of " + size + " bytes");
         }
-        long term = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            term = (term << 8) | (input.readByte() & 0xff);
+        byte[] value = new byte[size];
+        for (int i = 0; i < size; i++) {
+            value[i] = input.readByte();
         }
-        return OptionalLong.of(term);
+        return ByteBuffer.wrap(value);
     }
 
-    private static ByteBuffer control(short type, byte[] value, long timestamp) {
+    /** Creates a control batch in a new buffer. The caller sets the base offset. */
+    public static ByteBuffer of(short type, byte[] value, long timestamp) {
         byte[] key = ByteBuffer.allocate(KEY_BYTES).putShort(VERSION).putShort(type).array();
         return BatchBuilder.single(
                 timestamp, key, value, List.of(), RecordBatchLayout.CONTROL_FLAG);

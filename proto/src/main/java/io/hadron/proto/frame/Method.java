@@ -27,6 +27,16 @@ public enum Method {
     CLOSE(9),
     /** WatchRequest, MetadataResponse. Pushes with MetadataResponse headers follow. */
     WATCH_METADATA(10),
+    /** Opens a channel to a transaction controller. */
+    TX_OPEN(11),
+    /** Statements of a transaction, its commit or its rollback. */
+    TX(12),
+    /** Returns the final outcome of a transaction; rolls it back if it is open. */
+    TX_STATUS(13),
+    /** Leases more transaction ids to a channel. */
+    TX_LEASE(14),
+    /** Creates the transaction controllers of a cluster. */
+    TX_PREPARE(15),
 
     /** ChangeRequest, ChangeResponse. The same for APPLY and LINT. */
     PLAN(20),
@@ -53,6 +63,13 @@ public enum Method {
     EXPLAIN(35),
     /** TrimRequest, TrimResponse. */
     TRIM(36),
+
+    /** Lists the unfinished transactions of one controller. */
+    TX_LIST(40),
+    /** Describes a transaction without changing it. */
+    TX_DESCRIBE(41),
+    /** Rolls back an open transaction by an operator's order. */
+    TX_ABORT(42),
 
     /** StatusRequest, StatusResponse. */
     STATUS(50),
