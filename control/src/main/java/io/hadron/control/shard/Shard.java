@@ -98,7 +98,7 @@ public abstract class Shard implements Executor {
             afterTurn = null;
             last.run();
         }
-        submit();
+        submit(false);
         progressed();
     }
 
@@ -119,7 +119,7 @@ public abstract class Shard implements Executor {
         return timers.peek();
     }
 
-    private void submit() {
+    private void submit(boolean followed) {
         if (ops.isEmpty()) {
             return;
         }
@@ -127,7 +127,7 @@ public abstract class Shard implements Executor {
         List<Runnable> durable = whenDurable;
         ops = new ArrayList<>();
         whenDurable = new ArrayList<>();
-        store.submit(new StoreWrite(batch, () -> executeHere(() -> runAll(durable))));
+        store.submit(new StoreWrite(batch, () -> executeHere(() -> runAll(durable)), followed));
     }
 
     private void runAll(List<Runnable> actions) {
@@ -148,6 +148,18 @@ public abstract class Shard implements Executor {
             task.run();
         } else {
             execute(task);
+        }
+    }
+
+    /**
+     * Runs a short task with as few hand-overs between threads as possible: at once if the caller
+     * runs the current turn, otherwise like {@link #executeHere}.
+     */
+    public final void runSoon(Runnable task) {
+        if (isTurnOfCaller()) {
+            task.run();
+        } else {
+            executeHere(task);
         }
     }
 
@@ -198,7 +210,19 @@ public abstract class Shard implements Executor {
     /** Submits the current write. Later operations of this turn go into a new write. */
     public final void cutWrite() {
         checkThread();
-        submit();
+        submit(false);
+    }
+
+    /**
+     * Runs the action at the end of this turn, once the store has all operations so far. A write
+     * that the action causes, on any shard, cannot become durable without them, and may share their
+     * sync.
+     */
+    public final void whenQueued(Runnable action) {
+        atTurnEnd(() -> {
+            submit(true);
+            action.run();
+        });
     }
 
     /** Adds a storage operation to this turn's write. */

@@ -28,6 +28,11 @@ import org.rocksdb.WriteOptions;
  * write-ahead log and to tables.
  */
 final class CommitWriter {
+    private static final long FOLLOWER_NANOS = 200_000;
+
+    /** A commit with more writes does not wait for another: it already shares its sync. */
+    private static final int FOLLOWED_WRITES = 4;
+
     private record Taken(StoreWrite write, @Nullable WriteRefusal refusal, long bytes) {}
 
     private final Engine engine;
@@ -200,9 +205,21 @@ final class CommitWriter {
             }
             long bytes = payloadBytes(write);
             taken.add(new Taken(write, assembler.add(write), bytes));
-            write = assembler.bytes() < commitBytes ? queue.poll() : null;
+            write = assembler.bytes() < commitBytes ? after(write) : null;
         }
         return null;
+    }
+
+    /** Returns the next queued write, or null. It waits briefly for a write that was announced. */
+    private @Nullable StoreWrite after(StoreWrite write) {
+        if (sync && write.followed() && taken.size() <= FOLLOWED_WRITES && queue.isEmpty()) {
+            idle = true;
+            if (queue.isEmpty()) {
+                LockSupport.parkNanos(this, FOLLOWER_NANOS);
+            }
+            idle = false;
+        }
+        return queue.poll();
     }
 
     /**
