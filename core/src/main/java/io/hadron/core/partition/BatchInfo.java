@@ -68,6 +68,20 @@ public record BatchInfo(
     }
 
     public boolean isIdempotent() {
-        return producerId != NO_PRODUCER;
+        return producerId != NO_PRODUCER && !transactional;
+    }
+
+    /**
+     * A batch of a transaction. It bypasses the producer table, since the decision drops repeated
+     * batches.
+     */
+    public static BatchInfo intent(
+            int count, int sizeBytes, long maxTimestampMs, long transaction) {
+        return new BatchInfo(count, sizeBytes, maxTimestampMs, transaction, 0, 0, true, false);
+    }
+
+    /** Whether the batch is transactional and its producer id is the id of a transaction. */
+    public boolean isIntent() {
+        return transactional && producerId >>> 61 == 1;
     }
 }

@@ -167,10 +167,10 @@ public final class PartitionMachine {
             return new NotAppended(
                     AppendRefusal.CONTROL_NOT_ALLOWED, "only brokers may write control batches");
         }
-        if (batch.transactional()) {
+        if (batch.transactional() && !batch.isIntent()) {
             return new NotAppended(
                     AppendRefusal.TRANSACTION_NOT_SUPPORTED,
-                    "the partition does not support transactions");
+                    "the transactional batch belongs to no transaction");
         }
         if (batch.sizeBytes() > limits.maxBatchBytes()) {
             return new NotAppended(

@@ -1,0 +1,212 @@
+package io.hadron.core.partition;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.machine.PagedBits;
+import io.hadron.core.machine.StateTable;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fate of the transactional batches in one replica of a partition.
+ *
+ * <p>An intent is <i>open</i> from its append until a committed marker names it. An open intent is
+ * <i>undecided</i> until the leader hears that a commit names it. A drop has no such shortcut: a
+ * deposed leader may be told to drop an intent that its successor has kept.
+ */
+public final class IntentTable {
+    /** The key of {@link #floor()} in the table of open intents. */
+    private static final long FLOOR = -1;
+
+    private final StateTable stored;
+    private final PagedBits dropped;
+    private final PagedBits markers;
+    private final TreeMap<Long, Intent> open = new TreeMap<>();
+    private final TreeMap<Long, Intent> undecided = new TreeMap<>();
+    private final TreeMap<Long, Set<Intent>> byTransaction = new TreeMap<>();
+
+    /** Base offsets of the ended intents that the stored table still contains. */
+    private final List<Long> ended = new ArrayList<>();
+
+    private long storedEnd;
+    private long floor;
+    private boolean floorChanged;
+
+    /** Creates a table whose stored state covers the log below {@code storedEnd}. */
+    public IntentTable(StateTable stored, PagedBits dropped, PagedBits markers, long storedEnd) {
+        this.stored = stored;
+        this.dropped = dropped;
+        this.markers = markers;
+        this.storedEnd = storedEnd;
+    }
+
+    /** Loads one row of the stored table. */
+    public void restore(long key, byte[] value) {
+        ByteBuffer bytes = ByteBuffer.wrap(value);
+        if (key == FLOOR) {
+            floor = bytes.getLong();
+        } else {
+            appended(new Intent(bytes.getLong(), key, bytes.getLong()));
+        }
+    }
+
+    public void appended(Intent intent) {
+        Invariant.check(
+                open.put(intent.from(), intent) == null, "two intents at offset %d", intent.from());
+        undecided.put(intent.from(), intent);
+        byTransaction.computeIfAbsent(intent.transaction(), _ -> new LinkedHashSet<>()).add(intent);
+    }
+
+    /** Removes the intents from this offset on, which were never committed. */
+    public void cut(long newEnd) {
+        List.copyOf(open.tailMap(newEnd).values()).forEach(this::remove);
+    }
+
+    /** Makes an intent visible that a commit names. Returns false if it was visible already. */
+    public boolean show(Intent intent) {
+        return undecided.remove(intent.from()) != null;
+    }
+
+    /** Applies a committed marker. Returns the intents that were undecided until now. */
+    public List<Intent> marked(long offset, Marker marker) {
+        markers.add(offset, offset + 1);
+        List<Intent> decided = new ArrayList<>();
+        marker.kept().forEach(from -> end(from, false, decided));
+        marker.dropped().forEach(from -> end(from, true, decided));
+        return decided;
+    }
+
+    private void end(long from, boolean drop, List<Intent> decided) {
+        Intent intent = open.get(from);
+        if (intent == null) {
+            return;
+        }
+        if (undecided.containsKey(from)) {
+            decided.add(intent);
+        }
+        if (drop) {
+            dropped.add(from, intent.to());
+        }
+        if (from < storedEnd) {
+            ended.add(from);
+        }
+        remove(intent);
+    }
+
+    private void remove(Intent intent) {
+        open.remove(intent.from());
+        undecided.remove(intent.from());
+        byTransaction.computeIfPresent(
+                intent.transaction(),
+                (_, intents) -> intents.remove(intent) && intents.isEmpty() ? null : intents);
+    }
+
+    /** Forgets the offsets that retention has deleted. */
+    public void trimmed(long lowMark) {
+        markers.forgetBelow(lowMark);
+        if (dropped.forgetBelow(lowMark) && lowMark > floor) {
+            floor = lowMark;
+            floorChanged = true;
+        }
+    }
+
+    /** Writes the changes up to the end of the committed log. */
+    public void store(long committedEnd) {
+        for (Intent intent : open.subMap(storedEnd, committedEnd).values()) {
+            stored.put(
+                    intent.from(),
+                    ByteBuffer.allocate(2 * Long.BYTES)
+                            .putLong(intent.transaction())
+                            .putLong(intent.to())
+                            .array());
+        }
+        storedEnd = committedEnd;
+        ended.forEach(stored::delete);
+        ended.clear();
+        if (floorChanged) {
+            floorChanged = false;
+            stored.put(FLOOR, ByteBuffer.allocate(Long.BYTES).putLong(floor).array());
+        }
+        dropped.store();
+        markers.store();
+    }
+
+    /** Frees unused pages; see {@link PagedBits#evict}. */
+    public void evict() {
+        dropped.evict();
+        markers.evict();
+    }
+
+    /**
+     * The fate of batches below this offset is forgotten, so they must not be served. It is above
+     * the low mark only if this table was copied from a replica that had trimmed further.
+     */
+    public long floor() {
+        return floor;
+    }
+
+    /** Returns the undecided intent that contains the offset, or else the next one, or null. */
+    public @Nullable Intent undecidedFrom(long offset) {
+        if (undecided.isEmpty()) {
+            return null;
+        }
+        Map.Entry<Long, Intent> found = undecided.floorEntry(offset);
+        if (found == null || found.getValue().to() <= offset) {
+            found = undecided.higherEntry(offset);
+        }
+        return found == null ? null : found.getValue();
+    }
+
+    /** Returns the undecided intent that contains the offset, or null. */
+    public @Nullable Intent undecidedAt(long offset) {
+        Intent next = undecidedFrom(offset);
+        return next != null && next.from() <= offset ? next : null;
+    }
+
+    /** Returns the first undecided offset from this one on, or {@link Long#MAX_VALUE}. */
+    public long decidedEnd(long from) {
+        Intent next = undecidedFrom(from);
+        return next == null ? Long.MAX_VALUE : Math.max(from, next.from());
+    }
+
+    public boolean isDropped(long offset) {
+        return offset < floor || dropped.contains(offset);
+    }
+
+    /** Counts the markers and the dropped records from this offset on. */
+    public long hiddenFrom(long offset) {
+        return dropped.countFrom(offset) + markers.countFrom(offset);
+    }
+
+    /**
+     * Returns the first offset from this one on that holds neither a marker nor a dropped record.
+     */
+    public long nextUnhidden(long offset) {
+        long at = markers.nextAbsent(offset);
+        while (dropped.contains(at)) {
+            at = markers.nextAbsent(dropped.nextAbsent(at));
+        }
+        return at;
+    }
+
+    /** The open intents in log order. */
+    public SortedMap<Long, Intent> open() {
+        return Collections.unmodifiableSortedMap(open);
+    }
+
+    public List<Intent> openOf(long transaction) {
+        return List.copyOf(byTransaction.getOrDefault(transaction, Collections.emptySet()));
+    }
+
+    /** The transactions that have open intents. */
+    public Set<Long> transactions() {
+        return Collections.unmodifiableSet(byTransaction.keySet());
+    }
+}
