@@ -58,13 +58,8 @@ final class GroupFields {
     }
 
     private static OpenTransactions openTransactions(FieldReader spec) {
-        OpenTransactions open =
-                spec.word("openTransactions", OpenTransactions::of, TRANSACTIONS)
-                        .orElse(OpenTransactions.SKIP);
-        if (!open.available()) {
-            spec.notAvailable("openTransactions", "openTransactions: " + open.text());
-        }
-        return open;
+        return spec.word("openTransactions", OpenTransactions::of, TRANSACTIONS)
+                .orElse(OpenTransactions.SKIP);
     }
 
     private static DeliveryPolicy delivery(FieldReader spec) {

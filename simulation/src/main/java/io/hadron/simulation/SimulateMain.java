@@ -22,6 +22,7 @@ public final class SimulateMain {
     private static final int MAX_THREADS = 1_000;
     private static final String USAGE_LINE =
             "usage: hadron simulate [--seeds N] [--from S] [--millis M] [--nodes N] [--clients N]"
+                    + " [--transactions]"
                     + " [--without KIND,KIND] [--bug NAME] [--threads N] [--all] [--history] [--shrink] | --table";
 
     private record Request(long seeds, SimulationOptions options, int threads, Set<Flag> flags) {}
@@ -167,7 +168,11 @@ public final class SimulateMain {
             throw new IllegalArgumentException(
                     "--from and --seeds exceed the largest possible seed");
         }
-        return new Request(seeds, options, threads, flags);
+        return new Request(
+                seeds,
+                flags.contains(Flag.TRANSACTIONS) ? options.withTransactions() : options,
+                threads,
+                flags);
     }
 
     private static <E extends Enum<E>> E named(String option, String name, E[] all) {
@@ -184,7 +189,8 @@ public final class SimulateMain {
         HELP,
         HISTORY,
         SHRINK,
-        TABLE;
+        TABLE,
+        TRANSACTIONS;
 
         static @org.jspecify.annotations.Nullable Flag of(String arg) {
             for (Flag flag : values()) {

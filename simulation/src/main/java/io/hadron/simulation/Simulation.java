@@ -20,7 +20,9 @@ import io.hadron.simulation.crc.SimGroup;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.history.HistoryChecker;
 import io.hadron.simulation.history.Observation;
+import io.hadron.simulation.history.Rule;
 import io.hadron.simulation.history.Tolerance;
+import io.hadron.simulation.history.Violation;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Faults;
@@ -54,14 +56,27 @@ public final class Simulation {
     private final Cluster cluster;
     private final Steward steward;
     private final Nemesis nemesis;
+    private @Nullable TransactionRun transactions;
     private long events;
 
     private Simulation(SimulationOptions options) {
         this.options = options;
         this.dice = new Dice(options.seed());
         var mixture = Mixture.draw(dice.split(), options.without(), options.nodes());
-        this.faults = new Faults(dice.split(), mixture);
-        this.cluster = new Cluster(scheduler, faults, dice.split(), history, options.bug());
+        this.faults =
+                new Faults(
+                        dice.split(),
+                        options.transactions()
+                                ? mixture.withTransactionPoint(dice.split())
+                                : mixture);
+        this.cluster =
+                new Cluster(
+                        scheduler,
+                        faults,
+                        dice.split(),
+                        history,
+                        options.bug(),
+                        options.transactions());
         // Runs with planted bugs use random replica changes, which are harder than those of the
         // balancer. The balancer is useless if the run has no replica changes. Nodes can leave only
         // with a balancer.
@@ -137,10 +152,13 @@ public final class Simulation {
             }
             operators.add(new SimOperator(around.forClient(), group.id()));
         }
+        if (options.transactions()) {
+            transactions = new TransactionRun(cluster, scheduler, history, around, dice.split());
+        }
     }
 
     private boolean isSound() {
-        return cluster.audit().problems().isEmpty();
+        return cluster.audit().problems().isEmpty() && problems.isEmpty();
     }
 
     private void runUntil(long time) {
@@ -151,6 +169,9 @@ public final class Simulation {
                     machine.checkInvariants();
                 }
                 cluster.checkMemory();
+                if (transactions != null) {
+                    problems.addAll(transactions.problems());
+                }
             }
         }
     }
@@ -169,6 +190,11 @@ public final class Simulation {
         producers.forEach(SimProducer::finish);
         members.forEach(SimMember::behave);
         operators.forEach(SimOperator::behave);
+        if (transactions != null) {
+            transactions.heal();
+            runUntil(this::isQuiet);
+            transactions.readAgain();
+        }
         runUntil(this::isQuiet);
         runUntil(scheduler.now() + LAST_REPLIES_MS);
         // Retention and the balancer continue, so the last record may have to be replicated again.
@@ -189,10 +215,11 @@ public final class Simulation {
                 && steward.isIdle()
                 && nemesis.isIdle()
                 && cluster.isSettled()
+                && (transactions == null || transactions.isQuiet())
                 && machine.groups().stream().allMatch(group -> isDone(machine.status(group)));
     }
 
-    private static boolean isDone(@Nullable GroupStatus status) {
+    static boolean isDone(@Nullable GroupStatus status) {
         return status != null
                 && status.progress().lag() == 0
                 && status.progress().outstanding() == 0;
@@ -217,6 +244,12 @@ public final class Simulation {
             return;
         }
         if (!isQuiet()) {
+            if (transactions != null) {
+                transactions
+                        .unfinished()
+                        .forEach(left ->
+                                problems.add(new Violation(Rule.TD_CONVERGENCE, left).toString()));
+            }
             problems.add(
                     String.format(
                             "V1: %d ms after all faults have healed, work is left: producers idle %b,"
@@ -242,6 +275,9 @@ public final class Simulation {
         }
         cluster.leftovers().forEach(left -> problems.add("V3: all work is done, but for " + left));
         problems.addAll(new FinalRead(cluster, history).read());
+        if (transactions != null) {
+            transactions.finish();
+        }
         long skew = 2 * faults.mixture().control().skewMs();
         new HistoryChecker(new Tolerance(0, 0, skew))
                 .check(history)

@@ -15,9 +15,16 @@ import java.util.stream.Collectors;
  * @param nodes number of nodes; 0 = random
  * @param clients maximum number of clients of each kind; 0 = random
  * @param without kinds of faults to leave out
+ * @param transactions whether clients also move messages between streams in transactions
  */
 public record SimulationOptions(
-        long seed, long faultyMs, PlantedBug bug, int nodes, int clients, Set<FaultKind> without) {
+        long seed,
+        long faultyMs,
+        PlantedBug bug,
+        int nodes,
+        int clients,
+        Set<FaultKind> without,
+        boolean transactions) {
 
     public static final long DEFAULT_FAULTY_MS = 5_000;
 
@@ -30,33 +37,45 @@ public record SimulationOptions(
     }
 
     public static SimulationOptions seed(long seed) {
-        return new SimulationOptions(seed, DEFAULT_FAULTY_MS, PlantedBug.NONE, 0, 0, Set.of());
+        return new SimulationOptions(
+                seed, DEFAULT_FAULTY_MS, PlantedBug.NONE, 0, 0, Set.of(), false);
     }
 
     public SimulationOptions withSeed(long other) {
-        return new SimulationOptions(other, faultyMs, bug, nodes, clients, without);
+        return new SimulationOptions(other, faultyMs, bug, nodes, clients, without, transactions);
     }
 
     public SimulationOptions withBug(PlantedBug planted) {
-        return new SimulationOptions(seed, faultyMs, planted, nodes, clients, without);
+        return new SimulationOptions(
+                seed,
+                faultyMs,
+                planted,
+                nodes,
+                clients,
+                without,
+                transactions || planted.needsTransactions());
+    }
+
+    public SimulationOptions withTransactions() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, true);
     }
 
     public SimulationOptions withNodes(int number) {
-        return new SimulationOptions(seed, faultyMs, bug, number, clients, without);
+        return new SimulationOptions(seed, faultyMs, bug, number, clients, without, transactions);
     }
 
     public SimulationOptions withClients(int number) {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, number, without);
+        return new SimulationOptions(seed, faultyMs, bug, nodes, number, without, transactions);
     }
 
     public SimulationOptions lasting(long millis) {
-        return new SimulationOptions(seed, millis, bug, nodes, clients, without);
+        return new SimulationOptions(seed, millis, bug, nodes, clients, without, transactions);
     }
 
     public SimulationOptions without(FaultKind kind) {
         var more = EnumSet.of(kind);
         more.addAll(without);
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, more);
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, more, transactions);
     }
 
     /** The command line that replays this run. */
@@ -65,6 +84,7 @@ public record SimulationOptions(
                 + seed
                 + (faultyMs == DEFAULT_FAULTY_MS ? "" : " --millis " + faultyMs)
                 + (bug == PlantedBug.NONE ? "" : " --bug " + bug)
+                + (transactions ? " --transactions" : "")
                 + (nodes == 0 ? "" : " --nodes " + nodes)
                 + (clients == 0 ? "" : " --clients " + clients)
                 + (without.isEmpty() ? "" : " --without " + names());

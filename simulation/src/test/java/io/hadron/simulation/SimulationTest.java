@@ -33,7 +33,7 @@ class SimulationTest {
         if (SEEDS >= 1_000) {
             assertThat(batch.joined()).as("nodes that joined").isGreaterThan(SEEDS / 10);
             assertThat(batch.left()).as("nodes that left for good").isGreaterThan(SEEDS / 20);
-            var never = EnumSet.allOf(CrashPoint.class);
+            var never = EnumSet.copyOf(CrashPoint.of(false));
             never.removeAll(batch.crashed());
             assertThat(never).as("points at which no process died").isEmpty();
         }
@@ -64,10 +64,27 @@ class SimulationTest {
     }
 
     @Test
+    void everySeedWithTransactionsHoldsEveryPromise() {
+        int threads = Runtime.getRuntime().availableProcessors();
+        var batch =
+                SeedBatch.run(SimulationOptions.seed(FROM).withTransactions(), SEEDS / 4, threads);
+        assertThat(batch.allBad())
+                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
+                .isEmpty();
+        if (SEEDS >= 1_000) {
+            assertThat(batch.crashed()).containsAll(CrashPoint.of(true));
+        }
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 1; seed <= 20; seed++) {
-            var first = Simulation.run(SimulationOptions.seed(seed));
-            var second = Simulation.run(SimulationOptions.seed(seed));
+            var options =
+                    seed % 2 == 0
+                            ? SimulationOptions.seed(seed)
+                            : SimulationOptions.seed(seed).withTransactions();
+            var first = Simulation.run(options);
+            var second = Simulation.run(options);
             assertThat(second.history()).as("seed %d", seed).isEqualTo(first.history());
             assertThat(second.figures()).isEqualTo(first.figures());
         }

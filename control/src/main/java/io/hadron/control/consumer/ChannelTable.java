@@ -8,6 +8,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.consumer.AttemptRange;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
+import io.hadron.core.consumer.ConsumerLimits;
 import io.hadron.core.consumer.ConsumerOutcome;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.model.ObjectId;
@@ -24,6 +25,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The consumers that are connected to one partition. Shard thread only. */
 public final class ChannelTable {
+    /**
+     * Withheld credit returns after this long without a lock, so that a slow message does not keep
+     * it.
+     */
+    private static final long WITHHOLD_MS = 20;
+
+    /** On a busy partition it returns after this many periods. */
+    private static final int BUSY_PERIODS = 25;
+
     private final LeadingMachine leader;
     private final ReplicaLog log;
     private final GroupDirectory directory;
@@ -31,6 +41,8 @@ public final class ChannelTable {
     private final Consumer<ObjectId> onDeserted;
     private final Map<Long, DeliveryChannel> byMember = new LinkedHashMap<>();
     private long nextMember = 1;
+    private boolean withholding;
+    private long locks;
     private int recordBytes = 1024;
 
     /**
@@ -173,6 +185,41 @@ public final class ChannelTable {
 
     boolean isEmpty() {
         return byMember.isEmpty();
+    }
+
+    void changeCredit(ConsumerEffect.CreditChanged change) {
+        DeliveryChannel channel = byMember.get(change.member());
+        if (channel == null) {
+            return;
+        }
+        locks++;
+        if (change.messages() < 0) {
+            channel.settled(
+                    change.delivery(), Math.max(-ConsumerLimits.MAX_CREDIT, change.messages()));
+        } else if (channel.locked(change.delivery(), change.messages()) && !withholding) {
+            withholding = true;
+            withhold(BUSY_PERIODS);
+        }
+    }
+
+    private void withhold(int periods) {
+        long before = locks;
+        log.shard()
+                .schedule(
+                        WITHHOLD_MS,
+                        () -> {
+                            if (locks == before || periods == 1) {
+                                returnWithheld();
+                            } else {
+                                withhold(periods - 1);
+                            }
+                        });
+    }
+
+    private void returnWithheld() {
+        withholding = false;
+        byMember.values().forEach(DeliveryChannel::returnWithheld);
+        leader.queueFlush();
     }
 
     /** Passes the clients' credit on to the machine, as far as their sockets keep up. */

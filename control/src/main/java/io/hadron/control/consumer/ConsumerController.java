@@ -13,9 +13,11 @@ import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.Intent;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.peer.TransactionMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +44,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
     private final OldestWritten oldestWritten;
     private final ChannelTable channels;
     private final DeliveryPump pump;
+    private final GroupParticipant participant;
     private boolean leadQueued;
     private boolean logServes;
     private long seenEnd = -1;
+    private long seenTerm = -1;
     private long seenLowMark = -1;
 
     /** Opens the controller from disk and attaches it to its partition. */
@@ -82,7 +86,8 @@ public final class ConsumerController implements LogListener, PartitionListener 
         this.oldestWritten = new OldestWritten(partition, services.clock());
         this.channels =
                 new ChannelTable(leader, log, directory, services.traffic(), this::deserted);
-        this.pump = new DeliveryPump(leader, partition, channels, services.memory());
+        this.pump = new DeliveryPump(leader, partition, channels, services.memory(), directory);
+        this.participant = new GroupParticipant(log, leader, partition);
         partition.attach(this);
     }
 
@@ -106,6 +111,9 @@ public final class ConsumerController implements LogListener, PartitionListener 
                 case ConsumerEffect.PublishDeadLetter letter -> deadLetters.publish(letter);
                 case ConsumerEffect.Skipped skipped ->
                         directory.skipped(partition.place(), skipped);
+                case ConsumerEffect.CommitApplied commit ->
+                        participant.applied(commit.transaction());
+                case ConsumerEffect.CreditChanged change -> channels.changeCredit(change);
                 case ConsumerEffect.EpochStarted epoch -> pump.forget(epoch.group());
                 case ConsumerEffect.MemberDismissed dismissed ->
                         channels.dismiss(dismissed.member());
@@ -132,6 +140,9 @@ public final class ConsumerController implements LogListener, PartitionListener 
             lead();
             return;
         }
+        if (partition.isServing() && partition.log().term() != seenTerm) {
+            resume();
+        }
         if (lowMark > seenLowMark) {
             seenLowMark = lowMark;
             leader.step(new ConsumerInput.LogTrimmed(lowMark));
@@ -141,6 +152,26 @@ public final class ConsumerController implements LogListener, PartitionListener 
             leader.step(new ConsumerInput.LogAdvanced(committedEnd));
         }
         leader.queueFlush();
+    }
+
+    private void resume() {
+        seenTerm = partition.log().term();
+        participant.resume();
+    }
+
+    @Override
+    public void decided(Intent intent) {
+        participant.decided(intent);
+    }
+
+    /** Takes the locks and decisions of a transaction controller. */
+    public void received(TransactionMessage message) {
+        participant.received(message);
+    }
+
+    /** The number of transactions that have held locks for more than a minute. Thread-safe. */
+    public int overdue() {
+        return participant.overdue();
     }
 
     @Override
@@ -183,6 +214,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
         seenLowMark = partition.log().lowMark();
         if (leader.lead(seenLowMark, seenEnd)) {
             configure();
+            resume();
         }
     }
 

@@ -20,4 +20,10 @@ interface ConsumerReply {
 
     /** The controller does not lead, or the term ended before the outcome was durable. */
     default void lost(Failure failure) {}
+
+    /**
+     * The machine has these results, and the end of this turn writes their entries. {@link
+     * #settled} follows.
+     */
+    default void decided(List<SettleResult> results) {}
 }

@@ -13,7 +13,6 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.DeliveredRange;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,16 @@ final class DeliveryChannel {
     private final Map<Long, OpenDelivery> deliveries = new LinkedHashMap<>();
     private long allowance;
     private long passed;
-    private long lastBatch = -1;
+
+    /**
+     * Credit of locked messages that is withheld, so that the next push carries several messages.
+     */
+    private long withheld;
+
+    /** Messages that were pushed and are neither settled nor locked. */
+    private long unsettled;
+
+    private final SentBatches sent = new SentBatches();
     private boolean open;
     private boolean closed;
     private volatile boolean awaitingSocket;
@@ -122,6 +130,7 @@ final class DeliveryChannel {
             count += range.count();
         }
         passed -= count;
+        unsettled += count;
         deliveries.put(token.number(), new OpenDelivery(offsets.build()));
     }
 
@@ -136,6 +145,7 @@ final class DeliveryChannel {
 
     /** Returns credit for settled messages. */
     void settled(long delivery, long count) {
+        unsettled = Math.max(0, unsettled - count);
         allowance =
                 Math.min(
                         MAX_CREDIT,
@@ -152,8 +162,30 @@ final class DeliveryChannel {
         }
     }
 
+    /**
+     * Counts messages as settled because a transaction has locked them. Their credit is withheld
+     * until the member has worked off half of its messages.
+     *
+     * @return whether credit is withheld now
+     */
+    boolean locked(long delivery, long count) {
+        settled(delivery, count);
+        allowance -= count;
+        withheld += count;
+        if (withheld >= unsettled) {
+            returnWithheld();
+        }
+        return withheld > 0;
+    }
+
+    void returnWithheld() {
+        allowance += withheld;
+        withheld = 0;
+    }
+
     /** Returns credit for messages that the client has dropped without settling them. */
     void dropped(long count) {
+        unsettled = Math.max(0, unsettled - count);
         allowance = Math.min(MAX_CREDIT, allowance + Math.min(MAX_CREDIT, count));
     }
 
@@ -164,13 +196,13 @@ final class DeliveryChannel {
             return;
         }
         DeliveryToken token = deliver.token();
-        boolean reuse = batches.getFirst().baseOffset() == lastBatch;
+
         Delivery.Builder header =
                 Delivery.newBuilder()
                         .setDelivery(token.number())
                         .setTerm(token.term())
                         .setEpoch(token.epoch())
-                        .setReuseLast(reuse)
+                        .setReuseLast(sent.isKept(batches.getFirst()))
                         .setAgain(deliver.again());
         for (AttemptRange range : deliver.ranges()) {
             header.addRanges(
@@ -179,15 +211,11 @@ final class DeliveryChannel {
                             .setCount((int) range.count())
                             .setAttempt(range.attempt()));
         }
-        List<Payload> payload = new ArrayList<>(batches.size());
-        for (int i = 0; i < batches.size(); i++) {
-            if (i == 0 && reuse) {
-                batches.get(i).payload().release();
-            } else {
-                payload.add(batches.get(i).payload());
-            }
-        }
-        lastBatch = batches.getLast().baseOffset();
+        List<Payload> payload =
+                sent.next(
+                        batches,
+                        deliver.ranges().getFirst().from(),
+                        deliver.ranges().getLast().to());
         session.push(channel.id(), header.build(), payload);
     }
 

@@ -6,7 +6,9 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.DeliveryPlan;
+import io.hadron.core.consumer.HeadLimit;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.Intent;
 import io.hadron.proto.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ final class DeliveryPump {
     private final StreamController partition;
     private final ChannelTable channels;
     private final ReadMemory memory;
+    private final HeadLimit limit;
     private final Map<ObjectId, HeldBatches> held = new TreeMap<>();
     private boolean paused;
 
@@ -31,11 +34,19 @@ final class DeliveryPump {
             LeadingMachine leader,
             StreamController partition,
             ChannelTable channels,
-            ReadMemory memory) {
+            ReadMemory memory,
+            GroupDirectory directory) {
         this.leader = leader;
         this.partition = partition;
         this.channels = channels;
         this.memory = memory;
+        this.limit =
+                (group, head) ->
+                        partition.intents().undecidedFrom(head) == null
+                                ? Long.MAX_VALUE
+                                : partition
+                                        .visible()
+                                        .headLimit(head, directory.waitsForTransactions(group));
     }
 
     /** Hands out all messages that are in memory, and starts reads from disk for the others. */
@@ -44,12 +55,17 @@ final class DeliveryPump {
         while (!paused
                 && leader.isLeading()
                 && !channels.isEmpty()
-                && (plan = leader.plan(MAX_RECORDS)) != null) {
+                && (plan = leader.plan(MAX_RECORDS, limit)) != null) {
             serve(plan);
         }
     }
 
     private void serve(DeliveryPlan plan) {
+        Intent undecided = partition.intents().undecidedAt(plan.ranges().first());
+        if (undecided != null) {
+            leader.park(plan, undecided.to());
+            return;
+        }
         HeldBatches group = held.computeIfAbsent(plan.group(), id -> new HeldBatches(memory));
         List<StoredBatch> batches = group.from(plan.ranges().first(), plan.ranges().end());
         if (!batches.isEmpty()) {
@@ -113,7 +129,7 @@ final class DeliveryPump {
 
     private void deliver(DeliveryPlan plan, List<StoredBatch> batches) {
         channels.learnRecordSize(batches);
-        DeliverySelection selection = DeliverySelection.of(plan, batches);
+        DeliverySelection selection = DeliverySelection.of(plan, batches, partition.intents());
         if (!leader.deliver(plan, selection)) {
             return;
         }

@@ -30,4 +30,7 @@ public interface GroupDirectory extends DeadLetterRoute {
      * them.
      */
     void skipped(PartitionPlace place, ConsumerEffect.Skipped skipped);
+
+    /** Whether the group stops at records of open transactions instead of passing them. */
+    boolean waitsForTransactions(ObjectId group);
 }

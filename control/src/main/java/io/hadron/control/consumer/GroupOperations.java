@@ -7,12 +7,17 @@ import io.hadron.core.consumer.ConsumerOutcome;
 import io.hadron.core.consumer.GroupCounters;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.consumer.MemberStatus;
+import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.MemberInfo;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +26,8 @@ import java.util.function.Consumer;
  */
 public final class GroupOperations {
     private static final long METRICS_TOLERANCE_MS = 15_000;
+
+    private static final int NAMED_TRANSACTIONS = 5;
 
     private GroupOperations() {}
 
@@ -81,6 +88,7 @@ public final class GroupOperations {
                         .setTerm(controller.log().term())
                         .setOldestOutstanding(-1);
         fill(figures, status, controller.channels().membersOf(group));
+        addTransactions(figures, controller, status);
         Failure problem = controller.deadLetterProblem(group);
         if (problem != null) {
             figures.setDeadLetterProblem(problem);
@@ -126,7 +134,7 @@ public final class GroupOperations {
     private static void lag(
             ConsumerController controller, GroupStatus status, long toleranceMs, LagSink then) {
         ReplicaLog log = controller.partition().log();
-        long unwritten = log.controlOffsetsFrom(status.progress().head());
+        long unwritten = controller.partition().visible().hiddenFrom(status.progress().head());
         long messages = Math.max(0, status.progress().lag() - unwritten);
         long oldest = status.progress().oldestOutstanding();
         if (messages == 0 || oldest >= log.committedEnd()) {
@@ -178,5 +186,26 @@ public final class GroupOperations {
                             .setInFlight(member.inFlight())
                             .setCredit(member.credit()));
         }
+    }
+
+    private static void addTransactions(
+            GroupPartition.Builder figures, ConsumerController controller, GroupStatus status) {
+        IntentTable intents = controller.partition().intents();
+        OffsetRanges parked = controller.machine().parked(status.group());
+        long head = status.progress().head();
+        long undecided = parked.count();
+        Set<Long> awaited = new LinkedHashSet<>();
+        for (Intent intent = intents.undecidedFrom(0);
+                intent != null && intent.to() <= figures.getCommittedEnd();
+                intent = intents.undecidedFrom(intent.to())) {
+            undecided += Math.max(0, intent.to() - Math.max(head, intent.from()));
+            if (intent.to() > head || parked.contains(intent.to() - 1)) {
+                awaited.add(intent.transaction());
+            }
+        }
+        awaited.addAll(controller.machine().lockers(status.group()));
+        figures.setUndecided(undecided)
+                .setLocked(status.progress().locked())
+                .addAllTransactions(awaited.stream().limit(NAMED_TRANSACTIONS).toList());
     }
 }

@@ -12,6 +12,7 @@ import io.hadron.core.consumer.ConsumerStep;
 import io.hadron.core.consumer.DeliveryPlan;
 import io.hadron.core.consumer.EarlyPushes;
 import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.consumer.HeadLimit;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.replication.StopReason;
@@ -168,12 +169,16 @@ final class LeadingMachine {
             return;
         }
         take(step, List.of(), reply);
+        if (!step.effects().isEmpty()
+                && step.effects().getLast() instanceof ConsumerEffect.SettleReply answer) {
+            reply.decided(answer.results());
+        }
     }
 
     /** The next messages to read for a group, or null if there are none to hand out. */
-    @Nullable DeliveryPlan plan(int maxRecords) {
+    @Nullable DeliveryPlan plan(int maxRecords, HeadLimit limit) {
         try {
-            return journal.machine().plan(maxRecords, clock.millis());
+            return journal.machine().plan(maxRecords, limit, clock.millis());
         } catch (RuntimeException e) {
             tripped(e);
             return null;
@@ -199,6 +204,18 @@ final class LeadingMachine {
     /** The messages of a plan could not be read: the machine plans them again. */
     void abandon(DeliveryPlan plan) {
         journal.machine().abandon(plan);
+    }
+
+    /** Ends a plan by parking its offsets below {@code end}. */
+    void park(DeliveryPlan plan, long end) {
+        ConsumerStep step;
+        try {
+            step = journal.machine().park(plan, end, clock.millis());
+        } catch (RuntimeException e) {
+            tripped(e);
+            return;
+        }
+        take(step, List.of(), ConsumerReply.NONE);
     }
 
     /** The group's status, or null if the machine does not know the group or has failed. */
@@ -237,7 +254,7 @@ final class LeadingMachine {
             if (early.admits(effect)) {
                 performNow(effect, batches, reply);
             } else {
-                waits = true;
+                waits |= !(effect instanceof ConsumerEffect.CommitApplied);
                 pending.add(
                         () -> performLater(effect, batches, reply),
                         () -> drop(effect, batches, reply));
@@ -278,6 +295,8 @@ final class LeadingMachine {
                                     .build());
             case ConsumerEffect.PublishDeadLetter _,
                     ConsumerEffect.Skipped _,
+                    ConsumerEffect.CommitApplied _,
+                    ConsumerEffect.CreditChanged _,
                     ConsumerEffect.EpochStarted _,
                     ConsumerEffect.MemberDismissed _ -> {}
         }

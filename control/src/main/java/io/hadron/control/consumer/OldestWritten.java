@@ -49,7 +49,7 @@ final class OldestWritten {
     /** Skips control batches: they may be far older than the next message. */
     private void read(ObjectId group, long from, long offset, LongConsumer then) {
         partition.read(
-                offset,
+                partition.intents().nextUnhidden(offset),
                 1,
                 result -> {
                     if (!(result instanceof ReadResult.Batches found)

@@ -149,11 +149,15 @@ public final class Settlements {
 
     private static @org.jspecify.annotations.Nullable OffsetRanges offsets(
             DeliveryChannel channel, Settlement settlement) {
+        return settlement.getRangesCount() == 0
+                ? channel.offsetsOf(settlement.getDelivery())
+                : ranges(settlement);
+    }
+
+    /** Decodes the ranges of a settlement that names at least one. */
+    static OffsetRanges ranges(Settlement settlement) {
         int numbers = settlement.getRangesCount();
-        if (numbers == 0) {
-            return channel.offsetsOf(settlement.getDelivery());
-        }
-        if (numbers % 2 != 0) {
+        if (numbers == 0 || numbers % 2 != 0) {
             throw new IllegalArgumentException("ranges come in pairs");
         }
         OffsetRanges.Builder offsets = OffsetRanges.builder();
@@ -199,9 +203,9 @@ public final class Settlements {
         boolean allOk = true;
         int next = 0;
         for (boolean item : known) {
-            boolean ok = item && !results.get(next++).isStale();
-            allOk &= ok;
-            response.addCodes(ok ? ErrorCode.OK.number() : ErrorCode.STALE_DELIVERY.number());
+            ErrorCode code = item ? codeOf(results.get(next++)) : ErrorCode.STALE_DELIVERY;
+            allOk &= code == ErrorCode.OK;
+            response.addCodes(code.number());
         }
         if (allOk) {
             response.clearCodes();
@@ -218,5 +222,12 @@ public final class Settlements {
 
     private static void fail(Session session, long correlation, Failure failure) {
         session.fail(Method.SETTLE, correlation, failure);
+    }
+
+    private static ErrorCode codeOf(SettleResult result) {
+        if (result.locked()) {
+            return ErrorCode.MESSAGE_LOCKED;
+        }
+        return result.isStale() ? ErrorCode.STALE_DELIVERY : ErrorCode.OK;
     }
 }

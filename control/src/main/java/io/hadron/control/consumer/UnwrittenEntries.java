@@ -1,11 +1,13 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.shard.Shard;
+import io.hadron.control.shard.ShardTimer;
 import io.hadron.core.consumer.ConsumerEntry;
 import io.hadron.core.consumer.ConsumerStep;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Entries that a leader has decided and not appended yet. Entries that no effect waits for stay
@@ -22,7 +24,7 @@ final class UnwrittenEntries {
     private final Runnable flush;
     private final List<ConsumerEntry> entries = new ArrayList<>();
     private boolean awaited;
-    private boolean timed;
+    private @Nullable ShardTimer timer;
 
     /**
      * @param flush asks for {@link #write} at the end of a turn
@@ -52,13 +54,16 @@ final class UnwrittenEntries {
             return true;
         }
         if (!awaited) {
-            if (!timed) {
-                timed = true;
-                shard.schedule(HOLD_MS, this::heldLongEnough);
+            if (timer == null) {
+                timer = shard.schedule(HOLD_MS, this::heldLongEnough);
             }
             return false;
         }
         awaited = false;
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
         record(List.copyOf(entries));
         entries.clear();
         journal.takeSnapshotIfDue();
@@ -66,7 +71,7 @@ final class UnwrittenEntries {
     }
 
     private void heldLongEnough() {
-        timed = false;
+        timer = null;
         awaited = true;
         flush.run();
     }

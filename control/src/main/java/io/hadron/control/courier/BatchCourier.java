@@ -13,10 +13,13 @@ import io.hadron.proto.wire.peer.BatchAnswer;
 import io.hadron.proto.wire.peer.BatchPart;
 import io.hadron.proto.wire.peer.NodeMessage;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -49,6 +52,14 @@ public final class BatchCourier {
     private final LongSupplier nanoTime;
     private final Map<Long, Open> open = new HashMap<>();
     private final Map<NodeId, Long> underWay = new HashMap<>();
+
+    /**
+     * Intents that wait for room, in order. Their memory counts against their clients' connections.
+     */
+    private final Map<NodeId, Deque<QueuedIntent>> queued = new HashMap<>();
+
+    private record QueuedIntent(long group, ProduceCall call) {}
+
     private long lastNumber;
 
     /**
@@ -93,6 +104,7 @@ public final class BatchCourier {
                                             .setNumber(number)
                                             .setGroup(group)
                                             .setTimeoutMs(call.timeoutMs())
+                                            .setTellOffset(call.answer().wantsOffset())
                                             .setSize(size)
                                             .setPosition(position)
                                             .setContent(ByteString.copyFrom(bytes, length)))
@@ -103,15 +115,44 @@ public final class BatchCourier {
 
     /** Registers a call. Returns its number, or 0 if too many bytes to that node are unanswered. */
     private synchronized long begin(NodeId to, ProduceCall call, int size, long nowNanos) {
-        long before = underWay.getOrDefault(to, 0L);
-        if (before > 0 && before + size > UNDER_WAY_BYTES) {
+        if (!hasRoom(to, size)) {
             return 0;
         }
         lastNumber = lastNumber == -1 ? 1 : lastNumber + 1; // skips 0, which is not a valid number
         long due = nowNanos + TimeUnit.MILLISECONDS.toNanos(call.timeoutMs() + GRACE_MS);
         open.put(lastNumber, new Open(to, call, size, due));
-        underWay.put(to, before + size);
+        underWay.merge(to, (long) size, Long::sum);
         return lastNumber;
+    }
+
+    private boolean hasRoom(NodeId to, int size) {
+        long before = underWay.getOrDefault(to, 0L);
+        return before == 0 || before + size <= UNDER_WAY_BYTES;
+    }
+
+    /**
+     * As {@link #send}, but the batch waits for room: a refusal would roll its transaction back.
+     */
+    public synchronized void sendIntent(NodeId to, long group, ProduceCall call) {
+        queued.computeIfAbsent(to, _ -> new ArrayDeque<>()).add(new QueuedIntent(group, call));
+        sendQueued(to);
+    }
+
+    private synchronized void sendQueued(NodeId to) {
+        Deque<QueuedIntent> queue = queued.get(to);
+        while (queue != null
+                && !queue.isEmpty()
+                && hasRoom(to, queue.element().call().payload().size())) {
+            QueuedIntent next = queue.remove();
+            send(to, next.group(), next.call());
+        }
+    }
+
+    private synchronized void admitted(NodeId from, BatchAnswer answer) {
+        Open known = open.get(answer.getNumber());
+        if (known != null && known.to().equals(from)) {
+            known.call().answer().admitted(answer.getBaseOffset());
+        }
     }
 
     private synchronized @Nullable Open end(long number, Predicate<Open> which) {
@@ -131,7 +172,12 @@ public final class BatchCourier {
 
     /** Handles the other node's answer. */
     public void answered(NodeId from, BatchAnswer answer) {
+        if (answer.getAdmitted()) {
+            admitted(from, answer);
+            return;
+        }
         Open known = end(answer.getNumber(), sent -> sent.to().equals(from));
+        sendQueued(from);
         if (known == null) {
             return; // the call has already timed out or failed
         }
@@ -188,6 +234,9 @@ public final class BatchCourier {
             });
         }
         over.forEach(number -> fail(number, ErrorCode.UNAVAILABLE, why));
+        synchronized (this) {
+            new TreeSet<>(queued.keySet()).forEach(this::sendQueued);
+        }
     }
 
     private void fail(long number, ErrorCode code, String why) {

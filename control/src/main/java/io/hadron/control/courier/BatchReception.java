@@ -168,7 +168,7 @@ public final class BatchReception {
                         batch,
                         AckLevel.MAJORITY,
                         Math.clamp(Integer.toUnsignedLong(part.getTimeoutMs()), 1, MAX_TIMEOUT_MS),
-                        new Answer(key),
+                        new Answer(key, part.getTellOffset()),
                         batch::release);
         partition.shard().execute(() -> partition.produce(call));
     }
@@ -180,16 +180,21 @@ public final class BatchReception {
             return view.sizeBytes() != batch.size()
                             || view.producerId() < 0
                             || view.isControl()
-                            || view.isTransactional()
                             || !view.hasValidCrc()
                     ? null
-                    : BatchInfo.idempotent(
-                            view.lastOffsetDelta() + 1,
-                            view.sizeBytes(),
-                            view.maxTimestamp(),
-                            view.producerId(),
-                            view.producerEpoch(),
-                            view.baseSequence());
+                    : view.isTransactional()
+                            ? BatchInfo.intent(
+                                    view.lastOffsetDelta() + 1,
+                                    view.sizeBytes(),
+                                    view.maxTimestamp(),
+                                    view.producerId())
+                            : BatchInfo.idempotent(
+                                    view.lastOffsetDelta() + 1,
+                                    view.sizeBytes(),
+                                    view.maxTimestamp(),
+                                    view.producerId(),
+                                    view.producerEpoch(),
+                                    view.baseSequence());
         } catch (BatchFormatException | IllegalArgumentException e) {
             return null;
         }
@@ -198,9 +203,21 @@ public final class BatchReception {
     /** Sends the result of an append back to the other node. Called on the partition's shard. */
     private final class Answer implements ProduceAnswer {
         private final Key key;
+        private final boolean wantsOffset;
 
-        private Answer(Key key) {
+        private Answer(Key key, boolean wantsOffset) {
             this.key = key;
+            this.wantsOffset = wantsOffset;
+        }
+
+        @Override
+        public boolean wantsOffset() {
+            return wantsOffset;
+        }
+
+        @Override
+        public void admitted(long baseOffset) {
+            send(key, BatchAnswer.newBuilder().setBaseOffset(baseOffset).setAdmitted(true));
         }
 
         @Override

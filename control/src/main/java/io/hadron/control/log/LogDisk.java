@@ -138,9 +138,14 @@ final class LogDisk {
                 group, batch.baseOffset(), batch.lastOffset(), batch.payload().bytes());
     }
 
+    private static boolean isTermStart(StoredBatch batch) {
+        return batch.control()
+                && ControlBatch.readTermStart(BatchView.of(batch.payload().bytes(), 0)).isPresent();
+    }
+
     private void remember(StoredBatch batch) {
         end = batch.lastOffset() + 1;
-        if (!batch.control()) {
+        if (!isTermStart(batch)) {
             writtenNanos = shard.nanoTime();
         }
         if (!keepsTail) {

@@ -1,5 +1,6 @@
 package io.hadron.control.log;
 
+import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
@@ -301,6 +302,15 @@ public final class ReplicaLog {
      * @return the offset of the first record
      */
     public long append(Payload payload, int count, Runnable durable) {
+        return append(payload, count, false, durable);
+    }
+
+    /** Appends a control batch that takes one offset, and returns the offset. */
+    public long appendControl(ByteBuffer batch) {
+        return append(new HeapPayload(batch), 1, true, () -> {});
+    }
+
+    private long append(Payload payload, int count, boolean control, Runnable durable) {
         shard.checkThread();
         if (!(machine.step(new ReplicationInput.Propose(count)).getFirst()
                 instanceof ReplicationEffect.Append append)) {
@@ -312,7 +322,7 @@ public final class ReplicaLog {
         LogDisk.stamp(bytes, base, append.term());
         long maxTimestamp = bytes.getLong(RecordBatchLayout.MAX_TIMESTAMP);
         disk.append(
-                new StoredBatch(base, last, false, maxTimestamp, payload),
+                new StoredBatch(base, last, control, maxTimestamp, payload),
                 () -> {
                     durable.run();
                     persisted(last + 1);
@@ -441,6 +451,15 @@ public final class ReplicaLog {
 
     int others() {
         return members.size();
+    }
+
+    /** Whether no other node has, or is getting, a copy of this log. */
+    public boolean isAlone() {
+        return members.isEmpty();
+    }
+
+    public NodeId node() {
+        return services.self();
     }
 
     Tail tail() {

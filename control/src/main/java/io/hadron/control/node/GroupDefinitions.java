@@ -17,6 +17,7 @@ import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
@@ -176,5 +177,11 @@ public final class GroupDefinitions implements GroupDirectory {
     public boolean deletesByAge(DeadLetterTarget target) {
         var stream = metadata.get().stream(target.stream());
         return stream != null && stream.spec().retention().time() != null;
+    }
+
+    @Override
+    public boolean waitsForTransactions(ObjectId group) {
+        GroupInfo info = metadata.get().group(group);
+        return info != null && info.spec().openTransactions() == OpenTransactions.WAIT;
     }
 }

@@ -15,6 +15,7 @@ import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.EarlyRoom;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamServices;
+import io.hadron.control.stream.TransactionPost;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.partition.PartitionLimits;
@@ -60,7 +61,8 @@ public final class NodeGroups {
             BufferPool buffers,
             TrafficObserver traffic,
             StreamClock clock,
-            long keptBytes) {}
+            long keptBytes,
+            TransactionPost post) {}
 
     private NodeGroups() {}
 
@@ -108,7 +110,8 @@ public final class NodeGroups {
                         clients.limits(),
                         clients.traffic(),
                         new EarlyRoom(clients.keptBytes()),
-                        clients.clock()),
+                        clients.clock(),
+                        clients.post()),
                 new ConsumerServices(
                         services,
                         leaders,

@@ -3,6 +3,7 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.stream.StreamController;
+import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.ReplicationInput;
@@ -26,6 +27,7 @@ public final class Partitions {
     private final Map<Slot, StreamController> bySlot = new ConcurrentHashMap<>();
     private final Map<Long, ConsumerController> consumersByGroup = new ConcurrentHashMap<>();
     private final Map<Long, ConsumerController> consumersByPartition = new ConcurrentHashMap<>();
+    private final Map<Long, TransactionController> transactions = new ConcurrentHashMap<>();
 
     /** The default limits of a partition, with the node's maximum batch size. */
     public static PartitionLimits limits(int largestBatch) {
@@ -46,6 +48,11 @@ public final class Partitions {
     void remove(StreamController controller) {
         byGroup.remove(controller.log().group());
         bySlot.remove(slot(controller));
+        transactions.remove(controller.log().group());
+    }
+
+    void add(TransactionController controller) {
+        transactions.put(controller.partition().log().group(), controller);
     }
 
     void add(ConsumerController controller) {
@@ -139,5 +146,14 @@ public final class Partitions {
 
     public Collection<StreamController> all() {
         return byGroup.values();
+    }
+
+    /** Returns the transaction controller whose log is this partition, or null. */
+    public @Nullable TransactionController transactions(long group) {
+        return transactions.get(group);
+    }
+
+    public Collection<TransactionController> transactions() {
+        return transactions.values();
     }
 }

@@ -12,6 +12,7 @@ import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
+import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerListener;
@@ -277,6 +278,9 @@ public final class ReplicaDirector implements ControllerListener {
                                 stream.spec(),
                                 shard,
                                 streamServices);
+                if (controller.place().holdsDecisions()) {
+                    partitions.add(new TransactionController(controller, streamServices));
+                }
                 partitions.add(controller);
                 yield controller.log();
             }

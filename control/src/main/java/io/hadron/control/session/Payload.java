@@ -25,4 +25,12 @@ public interface Payload {
 
     /** A view of a part of the bytes. It shares memory and reference count with this payload. */
     Payload slice(int start, int length);
+
+    /**
+     * Returns a part with a reference of its own. A small part may be a copy, so that it does not
+     * keep all of the memory.
+     */
+    default Payload extract(int start, int length) {
+        return slice(start, length).retain();
+    }
 }

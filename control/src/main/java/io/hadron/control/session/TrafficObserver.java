@@ -49,4 +49,12 @@ public interface TrafficObserver {
      * @param inMemory false if they must be read from disk
      */
     default void looked(boolean inMemory) {}
+
+    /**
+     * A transaction with this many records and acks was committed, this long after the request for
+     * it.
+     */
+    default void transactionCommitted(long records, long bytes, long acks, long nanos) {}
+
+    default void transactionRolledBack() {}
 }

@@ -46,8 +46,7 @@ public final class FetchCall implements PartitionReader {
                             request.getOffset(),
                             partition.log().lowMark(),
                             partition.log().committedEnd()));
-        } else if (request.getOffset() == partition.log().committedEnd()
-                && request.getMaxWaitMs() != 0) {
+        } else if (isAtEnd() && request.getMaxWaitMs() != 0) {
             timer =
                     partition
                             .shard()
@@ -69,15 +68,27 @@ public final class FetchCall implements PartitionReader {
 
     @Override
     public void dataArrived() {
+        if (isAtEnd()) {
+            partition.awaitData(this);
+            return;
+        }
         if (timer != null) {
             timer.cancel();
         }
         read();
     }
 
+    private boolean isAtEnd() {
+        return request.getOffset() >= partition.visible().readableEnd(request.getOffset());
+    }
+
     private void read() {
+        if (partition.intents().undecidedAt(request.getOffset()) != null) {
+            respond(List.of());
+            return;
+        }
         int maxBytes = Math.clamp(Integer.toUnsignedLong(request.getMaxBytes()), 1, MAX_BYTES);
-        partition.read(request.getOffset(), maxBytes, this::answer);
+        partition.visible().read(request.getOffset(), maxBytes, this::answer);
     }
 
     private void answer(ReadResult result) {

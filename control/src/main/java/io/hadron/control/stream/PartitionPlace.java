@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 
@@ -13,5 +14,10 @@ public record PartitionPlace(ObjectId stream, QualifiedName name, int index) {
     @Override
     public String toString() {
         return name + "/" + index;
+    }
+
+    /** Whether the partition is the log of a transaction controller. */
+    public boolean holdsDecisions() {
+        return name.equals(TransactionStream.NAME);
     }
 }

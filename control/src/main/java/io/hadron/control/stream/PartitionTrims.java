@@ -40,7 +40,7 @@ final class PartitionTrims {
                 .execute(() -> {
                     try {
                         long mark = store.retentionOffset(log.group(), policy, committed);
-                        partition.shard().execute(() -> partition.trimAsLeader(mark));
+                        partition.shard().execute(() -> retain(mark));
                     } catch (StoreClosedException e) {
                         return; // the node is stopping; retention continues after the next start
                     }
@@ -73,6 +73,14 @@ final class PartitionTrims {
                                 }
                                 then.accept(log.lowMark());
                             });
+        }
+    }
+
+    private void retain(long from) {
+        partition.trimAsLeader(from);
+        PartitionParticipant participant = partition.participantOrNull();
+        if (participant != null) {
+            participant.obstructed(from);
         }
     }
 }

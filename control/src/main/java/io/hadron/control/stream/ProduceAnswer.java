@@ -18,4 +18,20 @@ public interface ProduceAnswer {
     default void refused(AppendRefusal reason, Failure failure) {
         failed(failure);
     }
+
+    /** Whether the sender of an intent needs {@link #admitted}. */
+    default boolean wantsOffset() {
+        return false;
+    }
+
+    /** The intent has its offset, but is not durable yet. The final answer follows. */
+    default void admitted(long baseOffset) {}
+
+    /**
+     * Whether an intent in a partition with one replica may be acked when its write is queued. That
+     * is safe if the sender's only copy of the decision goes to the same store afterwards.
+     */
+    default boolean sharesStore() {
+        return false;
+    }
 }

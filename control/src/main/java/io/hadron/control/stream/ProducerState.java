@@ -101,20 +101,28 @@ final class ProducerState {
      * Loads the table from disk and replays the rest of the log. Blocks on the disk, so call this
      * only while the group is being opened.
      */
-    void load(PartitionMachine machine, long nowMs) {
+    void load(PartitionMachine machine, TransactionState transactions, long nowMs) {
         StoredState state = StoredState.onDisk(shard.store(), group);
         restore(machine, state, nowMs);
         long applied = applied(state);
         LogBounds bounds = shard.store().bounds(group);
         BatchView view = new BatchView();
+        boolean whole = true;
         for (long next = Math.max(applied, bounds.lowMark()); next < bounds.end(); ) {
-            List<StoredBatch> found = batches(next, bounds.end());
+            List<StoredBatch> found = batches(next, bounds.end(), whole);
             if (found.isEmpty()) {
-                break;
+                if (transactions.needsNextBatch()) {
+                    throw new IllegalArgumentException(
+                            "the damaged batch at offset " + next + " may decide a transaction");
+                }
+                // Later intents must be found, or they would pass for committed records.
+                whole = false;
+                next++;
             }
             for (StoredBatch batch : found) {
-                if (!batch.control()) {
-                    machine.logged(info(view.wrap(batch.payload().bytes(), 0)), batch.baseOffset());
+                transactions.logged(view.wrap(batch.payload().bytes(), 0));
+                if (whole && !batch.control()) {
+                    machine.logged(info(view), batch.baseOffset());
                 }
                 next = batch.lastOffset() + 1;
                 batch.payload().release();
@@ -125,16 +133,18 @@ final class ProducerState {
     /**
      * Returns no batches if the log is damaged; readers get an error when they reach the damage.
      */
-    private List<StoredBatch> batches(long from, long end) {
+    private List<StoredBatch> batches(long from, long end, boolean firstDamage) {
         return switch (reader.readFromDisk(group, from, end, readBytes)) {
             case ReadResult.Batches found when !found.batches().isEmpty() -> found.batches();
             case ReadResult.Damaged damaged -> {
-                LOG.error(
-                        "group {} is damaged at {}: {}; retries of later batches may be"
-                                + " appended twice",
-                        group,
-                        damaged.offset(),
-                        damaged.what());
+                if (firstDamage) {
+                    LOG.error(
+                            "group {} is damaged at {}: {}; retries of later batches may be"
+                                    + " appended twice",
+                            group,
+                            damaged.offset(),
+                            damaged.what());
+                }
                 yield List.of();
             }
             case ReadResult result ->
@@ -151,6 +161,10 @@ final class ProducerState {
     /** Extracts the metadata of a logged batch for the machine. */
     static BatchInfo info(BatchView batch) {
         int count = batch.lastOffsetDelta() + 1;
+        if (batch.isTransactional()) {
+            return BatchInfo.intent(
+                    count, batch.sizeBytes(), batch.maxTimestamp(), batch.producerId());
+        }
         return batch.producerId() < 0
                 ? BatchInfo.plain(count, batch.sizeBytes(), batch.maxTimestamp())
                 : BatchInfo.idempotent(

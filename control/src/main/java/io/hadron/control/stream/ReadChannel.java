@@ -5,6 +5,7 @@ import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Session;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.partition.Intent;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
@@ -21,6 +22,9 @@ public final class ReadChannel implements PartitionReader {
     private static final int PUSH_BYTES = 1 << 20;
     private static final long MAX_PENDING_BYTES = 4L << 20;
 
+    /** A reader is told of a wait for a transaction after one to two of these periods. */
+    private static final long NOTICE_MS = 1_000;
+
     private final StreamController partition;
     private final ClientChannel channel;
     private final Session session;
@@ -31,6 +35,9 @@ public final class ReadChannel implements PartitionReader {
     private boolean waitingForData;
     private boolean waitingForSocket;
     private boolean closed;
+    private boolean skipsUndecided;
+    private boolean noticeQueued;
+    private long noticedAt = -1;
 
     public ReadChannel(
             StreamController partition, ClientChannel channel, long from, long creditBytes) {
@@ -39,6 +46,15 @@ public final class ReadChannel implements PartitionReader {
         this.session = channel.session();
         this.next = from;
         this.credit = creditBytes;
+    }
+
+    /**
+     * Sets whether records of open transactions are left out. Otherwise the reader waits for their
+     * outcome.
+     */
+    public ReadChannel skipsUndecided(boolean skips) {
+        skipsUndecided = skips;
+        return this;
     }
 
     /** Answers the request that opened the channel, and starts to push. */
@@ -82,6 +98,7 @@ public final class ReadChannel implements PartitionReader {
     private void pump() {
         pumping = true;
         while (!closed && !reading && !waitingForData && !waitingForSocket && credit > 0) {
+            Intent undecided = partition.intents().undecidedAt(next);
             if (!partition.isServing()) {
                 failed(partition.notServing());
             } else if (next >= partition.log().committedEnd()) {
@@ -90,12 +107,58 @@ public final class ReadChannel implements PartitionReader {
             } else if (session.pendingBytes() > MAX_PENDING_BYTES) {
                 waitingForSocket = true;
                 session.onWritable(() -> partition.shard().execute(this::socketReady));
+            } else if (undecided != null) {
+                meet(undecided);
             } else {
                 reading = true;
-                partition.read(next, (int) Math.min(credit, PUSH_BYTES), this::push);
+                partition.visible().read(next, (int) Math.min(credit, PUSH_BYTES), this::push);
             }
         }
         pumping = false;
+    }
+
+    private void meet(Intent intent) {
+        if (skipsUndecided) {
+            StoredBatch gap = VisibleRecords.gap(intent.to() - 1);
+            session.push(
+                    channel.id(),
+                    header().setSkipped((int) (intent.to() - next))
+                            .setTransaction(intent.transaction())
+                            .build(),
+                    List.of(gap.payload()));
+            credit -= gap.payload().size();
+            next = intent.to();
+        } else {
+            waitingForData = true;
+            partition.awaitData(this);
+            queueNotice();
+        }
+    }
+
+    private void queueNotice() {
+        if (!noticeQueued && noticedAt != next) {
+            noticeQueued = true;
+            long at = next;
+            partition.shard().schedule(NOTICE_MS, () -> notice(at));
+        }
+    }
+
+    private void notice(long waitedAt) {
+        noticeQueued = false;
+        Intent intent = closed ? null : partition.intents().undecidedAt(next);
+        if (intent != null && next == waitedAt) {
+            noticedAt = next;
+            session.push(
+                    channel.id(), header().setTransaction(intent.transaction()).build(), List.of());
+        } else if (intent != null) {
+            queueNotice();
+        }
+    }
+
+    private ReadPush.Builder header() {
+        return ReadPush.newBuilder()
+                .setOffset(next)
+                .setCommittedEnd(partition.log().committedEnd());
     }
 
     private void socketReady() {
@@ -152,11 +215,7 @@ public final class ReadChannel implements PartitionReader {
             session.onWritable(() -> partition.shard().execute(this::socketReady));
             return;
         }
-        ReadPush header =
-                ReadPush.newBuilder()
-                        .setOffset(next)
-                        .setCommittedEnd(partition.log().committedEnd())
-                        .build();
+        ReadPush header = header().build();
         credit -= bytes;
         partition.traffic().delivered(batches.getLast().lastOffset() + 1 - next, bytes);
         next = batches.getLast().lastOffset() + 1;

@@ -12,19 +12,18 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AckLevel;
-import io.hadron.core.partition.AckResult;
-import io.hadron.core.partition.AckTracker;
-import io.hadron.core.partition.AppendOutcome;
-import io.hadron.core.partition.AppendRefusal;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.IntentTable;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
-import io.hadron.proto.wire.Outcome;
+import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.storage.StoreClosedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,30 +34,31 @@ import org.jspecify.annotations.Nullable;
  * <p>Shard thread only, except for methods documented otherwise.
  */
 public final class StreamController implements LogListener {
-    private static final int EXPIRY_CHECK_MS = 50;
     private static final int PRODUCERS_EXPIRED_PER_CHECK = 1_000;
 
     private final PartitionPlace place;
     private final StreamServices services;
     private final Shard shard;
     private final PartitionMachine machine;
-    private final AckTracker<Ticket> acks = new AckTracker<>();
     private long onAll;
     private final List<PartitionReader> waiting = new ArrayList<>();
     private final ReplicaLog log;
     private final ProducerState producers;
     private final EarlyCalls early;
     private final PartitionTrims trims;
+    private final Admission admission;
+    private TransactionState transactions;
+
+    /** Exists while this replica leads, from its first transaction on. */
+    private volatile @Nullable PartitionParticipant participant;
+
     private final BatchView view = new BatchView();
     private volatile StreamSpec spec;
     private @Nullable PartitionListener listener;
     private boolean wakeQueued;
-    private boolean expiryScheduled;
     private volatile boolean serving;
     private volatile @Nullable StopReason gaveUp;
     private boolean closed;
-
-    private record Ticket(ProduceAnswer answer, long baseOffset, boolean duplicate) {}
 
     /** Opens the partition from disk. It serves once its term is established. */
     public StreamController(
@@ -72,15 +72,19 @@ public final class StreamController implements LogListener {
         this.shard = shard;
         this.spec = spec;
         this.machine = new PartitionMachine(services.limits());
+        this.admission = new Admission(this, machine, services.clock());
         this.trims = new PartitionTrims(this, services);
-        this.early = new EarlyCalls(services.early(), shard, this::isComing, this::admit);
+        this.early = new EarlyCalls(services.early(), shard, this::isComing, admission::admit);
         long applied = ProducerState.appliedIfReadable(StoredState.onDisk(shard.store(), group));
         this.log = new ReplicaLog(group, true, applied, shard, services.logs(), this);
         this.producers =
                 new ProducerState(
                         group, shard, services.logs().reader(), log.sizes().messageBytes());
+        this.transactions =
+                new TransactionState(
+                        place, log, StoredState.onDisk(shard.store(), group), true, this::decided);
         try {
-            producers.load(machine, services.clock().millis());
+            producers.load(machine, transactions, services.clock().millis());
         } catch (InvariantViolation | IllegalArgumentException e) {
             log.unreadable(e);
         }
@@ -110,9 +114,9 @@ public final class StreamController implements LogListener {
         shard.checkThread();
         if (serving) {
             early.drain();
-            admit(call);
+            admission.admit(call);
         } else if (!isComing() || !early.add(call)) {
-            admit(call);
+            admission.admit(call);
         }
     }
 
@@ -123,46 +127,6 @@ public final class StreamController implements LogListener {
                 && leader.node().equals(services.logs().self().toString())
                 && gaveUp == null
                 && !closed;
-    }
-
-    private void admit(ProduceCall call) {
-        AppendOutcome outcome;
-        try {
-            long now = services.clock().millis();
-            outcome = machine.admit(call.batch(), call.isMisplaced(spec), log.endOffset(), now);
-        } catch (
-                RuntimeException
-                        e) { // a defect; any other request could trigger it again, so the group
-            // stops below
-            call.release().run();
-            call.answer()
-                    .failed(
-                            Failures.of(
-                                    ErrorCode.INTERNAL,
-                                    place + ": the batch caused an internal error: " + e));
-            log.defect(e);
-            return;
-        }
-        switch (outcome) {
-            case AppendOutcome.Appended appended -> {
-                log.append(call.payload(), call.batch().count(), call.release());
-                await(call, appended.baseOffset(), appended.lastOffset(), false);
-            }
-            case AppendOutcome.Duplicate first -> {
-                await(call, first.baseOffset(), first.lastOffset(), true);
-                call.release().run();
-            }
-            case AppendOutcome.NotAppended refused -> {
-                call.release().run();
-                call.answer()
-                        .refused(
-                                refused.reason(),
-                                refused.reason() == AppendRefusal.NOT_LEADER
-                                        ? notServing()
-                                        : Failures.refused(
-                                                refused.reason(), place + ": " + refused.detail()));
-            }
-        }
     }
 
     /**
@@ -187,48 +151,59 @@ public final class StreamController implements LogListener {
                                 + leader.node());
     }
 
-    private void await(ProduceCall call, long base, long last, boolean duplicate) {
-        acks.await(
-                call.acks(),
-                last + 1,
-                call.deadlineNanos(shard.nanoTime()),
-                new Ticket(call.answer(), base, duplicate),
-                this::answer);
-        scheduleExpiry();
-    }
-
-    private void answer(Ticket ticket, AckResult result) {
-        switch (result) {
-            case ACKED -> ticket.answer.acked(ticket.baseOffset, log.term(), ticket.duplicate);
-            case TIMED_OUT ->
-                    ticket.answer.failed(
-                            unknown(ErrorCode.TIMEOUT, "not safe within the time allowed"));
-            case TERM_ENDED ->
-                    ticket.answer.failed(
-                            unknown(ErrorCode.LEADER_CHANGED, "the leader's term ended"));
-        }
-    }
-
-    private Failure unknown(ErrorCode code, String what) {
-        return Failures.builder(code, place + ": " + what).setOutcome(Outcome.UNKNOWN).build();
-    }
-
-    private void scheduleExpiry() {
-        if (!expiryScheduled && acks.size() > 0) {
-            expiryScheduled = true;
-            shard.schedule(
-                    EXPIRY_CHECK_MS,
-                    () -> {
-                        expiryScheduled = false;
-                        acks.expire(shard.nanoTime(), this::answer);
-                        scheduleExpiry();
-                    });
-        }
-    }
-
     /** Reports that the disk became full, or has enough space again. */
     public void setDiskFull(boolean full) {
         machine.setDiskFull(full);
+    }
+
+    // ------------------------------------------------------------------ transactions
+
+    /**
+     * Takes the decisions of a transaction controller. A replica that does not lead ignores them.
+     */
+    public void received(TransactionMessage message) {
+        shard.checkThread();
+        if (serving) {
+            participant().received(message);
+        }
+    }
+
+    PartitionParticipant participant() {
+        PartitionParticipant current = participant;
+        if (current == null) {
+            current = new PartitionParticipant(this, services);
+            participant = current;
+        }
+        return current;
+    }
+
+    @Nullable PartitionParticipant participantOrNull() {
+        return participant;
+    }
+
+    void decided(Intent intent) {
+        if (serving) {
+            if (listener != null) {
+                listener.decided(intent);
+            }
+            wake();
+        }
+    }
+
+    public TransactionState transactions() {
+        return transactions;
+    }
+
+    public IntentTable intents() {
+        return transactions.intents();
+    }
+
+    public VisibleRecords visible() {
+        return new VisibleRecords(this);
+    }
+
+    public TransactionPost post() {
+        return services.post();
     }
 
     // ------------------------------------------------------------------ log notifications
@@ -239,22 +214,26 @@ public final class StreamController implements LogListener {
         machine.startServing(log.endOffset(), services.clock().millis());
         serving = true;
         shard.atTurnEnd(early::drain);
+        if (!intents().transactions().isEmpty()) {
+            participant().watch();
+        }
         wake();
     }
 
     @Override
     public void durable(long end) {
-        acks.durable(end, this::answer);
+        admission.durable(end);
     }
 
     @Override
     public void committed(long end) {
         machine.committed(end, services.clock().millis());
+        transactions.committed(end);
         if (machine.checkpointDue()) {
-            producers.store(machine.checkpoint());
+            checkpoint();
         }
         if (serving) {
-            acks.committed(end, this::answer);
+            admission.committed(end);
             wake();
         }
     }
@@ -262,22 +241,23 @@ public final class StreamController implements LogListener {
     @Override
     public void durableOnAll(long end) {
         onAll = end;
-        acks.durableOnAll(end, this::answer);
+        admission.durableOnAll(end);
     }
 
     // ------------------------------------------------------------------ notifications on followers
 
     @Override
     public void replicated(StoredBatch batch) {
+        transactions.logged(view.wrap(batch.payload().bytes(), 0));
         if (!batch.control()) {
-            machine.logged(
-                    ProducerState.info(view.wrap(batch.payload().bytes(), 0)), batch.baseOffset());
+            machine.logged(ProducerState.info(view), batch.baseOffset());
         }
     }
 
     @Override
     public void cut(long newEnd) {
         machine.cut(newEnd);
+        transactions.cut(newEnd);
     }
 
     @Override
@@ -288,6 +268,7 @@ public final class StreamController implements LogListener {
     @Override
     public void replaced(StoredState state) {
         ProducerState.restore(machine, state, services.clock().millis());
+        transactions = new TransactionState(place, log, state, false, this::decided);
     }
 
     // ------------------------------------------------------------------ the end of a term
@@ -297,8 +278,16 @@ public final class StreamController implements LogListener {
         serving = false;
         gaveUp = reason.needsOperator() ? reason : gaveUp;
         machine.stopServing();
+        PartitionParticipant ended = participant;
+        if (ended != null) {
+            ended.stop();
+            participant = null;
+        }
+        if (listener != null) {
+            listener.stopped();
+        }
         early.drain();
-        acks.endTerm(this::answer);
+        admission.endTerm();
         Failure failure = notServing();
         List<PartitionReader> readers = List.copyOf(waiting);
         waiting.clear();
@@ -309,7 +298,7 @@ public final class StreamController implements LogListener {
      * Notifies readers and the consumer controller once per turn, however many batches were
      * committed in it.
      */
-    private void wake() {
+    void wake() {
         if (!wakeQueued) {
             wakeQueued = true;
             shard.atTurnEnd(() -> {
@@ -328,8 +317,12 @@ public final class StreamController implements LogListener {
 
     /** Reads committed batches; see {@link io.hadron.control.log.LogReader#read}. */
     public boolean read(long from, int maxBytes, Consumer<ReadResult> then) {
+        return read(from, log.committedEnd(), maxBytes, then);
+    }
+
+    boolean read(long from, long end, int maxBytes, Consumer<ReadResult> then) {
         shard.checkThread();
-        return services.logs().reader().read(log, from, log.committedEnd(), maxBytes, then);
+        return services.logs().reader().read(log, from, end, maxBytes, then);
     }
 
     /**
@@ -376,7 +369,9 @@ public final class StreamController implements LogListener {
         }
         machine.expireProducers(services.clock().millis(), PRODUCERS_EXPIRED_PER_CHECK);
         checkpoint();
+        transactions.evict();
         if (serving) {
+            trimTo(intents().floor());
             trims.enforce(spec.retention());
         }
     }
@@ -394,7 +389,8 @@ public final class StreamController implements LogListener {
     /** Raises the low mark if this replica leads. The offset must be the start of a batch. */
     void trimAsLeader(long newLowMark) {
         if (serving) {
-            trimTo(newLowMark);
+            SortedMap<Long, Intent> open = intents().open();
+            trimTo(open.isEmpty() ? newLowMark : Math.min(newLowMark, open.firstKey()));
             wake();
         }
     }
@@ -402,13 +398,15 @@ public final class StreamController implements LogListener {
     private void trimTo(long newLowMark) {
         if (newLowMark > log.lowMark()) {
             checkpoint(); // batches below the low mark cannot be replayed
-            log.trim(Math.min(newLowMark, log.committedEnd()));
+            log.trim(Math.min(Math.min(newLowMark, transactions.neededFrom()), log.committedEnd()));
+            intents().trimmed(log.lowMark());
         }
     }
 
     private void checkpoint() {
         if (machine.hasUnstored()) {
             producers.store(machine.checkpoint());
+            transactions.store();
         }
     }
 
@@ -432,6 +430,10 @@ public final class StreamController implements LogListener {
 
     public PartitionPlace place() {
         return place;
+    }
+
+    StreamSpec spec() {
+        return spec;
     }
 
     public Shard shard() {

@@ -17,4 +17,5 @@ public record StreamServices(
         PartitionLimits limits,
         TrafficObserver traffic,
         EarlyRoom early,
-        StreamClock clock) {}
+        StreamClock clock,
+        TransactionPost post) {}

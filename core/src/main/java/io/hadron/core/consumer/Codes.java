@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.consumer.ConsumerEntry.ReturnCause;
 import io.hadron.core.consumer.ConsumerEntry.SettledKind;
+import io.hadron.core.model.Ending;
 
 /** Converts stored codes to enum constants. */
 final class Codes {
@@ -33,6 +34,14 @@ final class Codes {
             }
         }
         throw unknown("dead-letter cause", code);
+    }
+
+    static Ending ending(int code) {
+        Ending ending = Ending.of(code);
+        if (ending == null) {
+            throw unknown("ending of a transaction", code);
+        }
+        return ending;
     }
 
     private static MalformedConsumerDataException unknown(String what, int code) {

@@ -55,7 +55,13 @@ public sealed interface ConsumerEffect {
         return switch (this) {
             case Deliver deliver -> deliver.early();
             case SettleReply reply -> reply.early();
-            case Reply _, PublishDeadLetter _, Skipped _, EpochStarted _, MemberDismissed _ ->
+            case CreditChanged _ -> true;
+            case Reply _,
+                    CommitApplied _,
+                    PublishDeadLetter _,
+                    Skipped _,
+                    EpochStarted _,
+                    MemberDismissed _ ->
                     false;
         };
     }
@@ -95,4 +101,23 @@ public sealed interface ConsumerEffect {
 
     /** The group was deleted. Notify the member and close its subscription. */
     record MemberDismissed(ObjectId group, long member) implements ConsumerEffect {}
+
+    /**
+     * The acks of a committed transaction are durable. No client waits for this, so the write may
+     * be delayed.
+     */
+    record CommitApplied(long transaction) implements ConsumerEffect {}
+
+    /**
+     * A lock has changed the number of messages that a member must settle.
+     *
+     * @param messages positive when messages are locked; negative when the member must settle them
+     *     after all
+     */
+    record CreditChanged(long member, long delivery, long messages) implements ConsumerEffect {}
+
+    /** Whether the entries before this effect may stay unwritten for a moment. */
+    default boolean canWait() {
+        return isEarly() || this instanceof CommitApplied;
+    }
 }

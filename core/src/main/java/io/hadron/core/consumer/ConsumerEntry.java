@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.model.Ending;
 import io.hadron.core.model.ObjectId;
 import java.util.List;
 
@@ -159,4 +160,26 @@ public sealed interface ConsumerEntry {
     record Seeked(ObjectId group, long epoch, long offset) implements ConsumerEntry {}
 
     record PauseChanged(ObjectId group, boolean paused) implements ConsumerEntry {}
+
+    /**
+     * Records of an open transaction wait for its outcome. Either they are new and the head moves
+     * past them, or they were waiting and keep their attempts.
+     */
+    record Parked(ObjectId group, OffsetRanges ranges) implements ConsumerEntry {}
+
+    /** Parked records are due, because their transaction is committed. */
+    record Unparked(ObjectId group, OffsetRanges ranges) implements ConsumerEntry {}
+
+    /**
+     * A transaction acks messages of a delivery. Only its end, a seek or retention ends the lock.
+     */
+    record Locked(ObjectId group, long transaction, long number, OffsetRanges ranges)
+            implements ConsumerEntry {}
+
+    /**
+     * A transaction has ended, and so have its locks in all groups.
+     *
+     * @param atMs the time of the decision
+     */
+    record Unlocked(long transaction, Ending ending, long atMs) implements ConsumerEntry {}
 }

@@ -120,6 +120,29 @@ public final class ConsumerEntryCodec {
                 out.writeNumber(e.group().value());
                 out.writeFlag(e.paused());
             }
+            case ConsumerEntry.Parked e -> {
+                out.writeByte(13);
+                out.writeNumber(e.group().value());
+                out.writeRanges(e.ranges());
+            }
+            case ConsumerEntry.Locked e -> {
+                out.writeByte(14);
+                out.writeNumber(e.group().value());
+                out.writeNumber(e.transaction());
+                out.writeNumber(e.number());
+                out.writeRanges(e.ranges());
+            }
+            case ConsumerEntry.Unlocked e -> {
+                out.writeByte(15);
+                out.writeNumber(e.transaction());
+                out.writeByte(e.ending().code());
+                out.writeNumber(e.atMs());
+            }
+            case ConsumerEntry.Unparked e -> {
+                out.writeByte(16);
+                out.writeNumber(e.group().value());
+                out.writeRanges(e.ranges());
+            }
         }
     }
 
@@ -143,6 +166,14 @@ public final class ConsumerEntryCodec {
             case 10 -> new OffsetsTrimmed(in.readNumber());
             case 11 -> new Seeked(in.readObject(), in.readNumber(), in.readNumber());
             case 12 -> new PauseChanged(in.readObject(), in.readFlag());
+            case 13 -> new ConsumerEntry.Parked(in.readObject(), in.readRanges());
+            case 14 ->
+                    new ConsumerEntry.Locked(
+                            in.readObject(), in.readNumber(), in.readNumber(), in.readRanges());
+            case 15 ->
+                    new ConsumerEntry.Unlocked(
+                            in.readNumber(), Codes.ending(in.readByte()), in.readNumber());
+            case 16 -> new ConsumerEntry.Unparked(in.readObject(), in.readRanges());
             case 17 -> new ConsumerEntry.Buffered(readDelivered(in));
             default ->
                     throw new MalformedConsumerDataException(

@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.model.Ending;
 import io.hadron.core.model.ObjectId;
 import java.util.List;
 
@@ -116,4 +117,17 @@ public sealed interface ConsumerInput {
 
     /** Time has passed. The machine takes back messages that were not settled in time. */
     record TimePassed() implements ConsumerInput {}
+
+    /**
+     * A transaction acks messages. The reply is a settle reply with one result; it locks all or
+     * none.
+     */
+    record LockMessages(ObjectId group, long transaction, DeliveryToken token, OffsetRanges ranges)
+            implements ConsumerInput {}
+
+    /** A transaction that may hold locks has ended. */
+    record EndLocks(long transaction, Ending ending) implements ConsumerInput {}
+
+    /** Records of a transaction have become visible, or were dropped. */
+    record RecordsDecided(OffsetRanges ranges, boolean visible) implements ConsumerInput {}
 }

@@ -30,6 +30,7 @@ public final class ConsumerMachine {
     private final ConsumerState state;
     private final TreeMap<ObjectId, GroupLeader> leaders = new TreeMap<>();
     private final GroupDesk desk = new GroupDesk(leaders);
+    private final Locking locking = new Locking(leaders);
     private @Nullable MachineClock clock;
     private boolean countsTakes;
     private long committedEnd;
@@ -109,6 +110,7 @@ public final class ConsumerMachine {
             GroupLeader leader = new GroupLeader();
             leader.uncertainTo(
                     Math.min(committedEnd, group.head() + ConsumerLimits.UNCERTAIN_OFFSETS));
+            leader.firstNumber(group.nextNumber());
             leaders.put(group.id(), leader);
         }
         trim(turn, lowMark);
@@ -144,6 +146,9 @@ public final class ConsumerMachine {
             case ConsumerInput.LogTrimmed in -> trim(turn, in.lowMark());
             case ConsumerInput.SkipRange in -> skip(turn, in);
             case ConsumerInput.Settle in -> settle(turn, in);
+            case ConsumerInput.LockMessages in -> locking.lock(turn, in);
+            case ConsumerInput.EndLocks in -> locking.end(turn, in);
+            case ConsumerInput.RecordsDecided in -> Parking.decided(turn, in);
             case ConsumerInput.DeadLettered in -> finish(turn, in.group(), in.through(), true);
             case ConsumerInput.DeadLetterDropped in ->
                     finish(turn, in.group(), in.through(), false);
@@ -163,6 +168,11 @@ public final class ConsumerMachine {
      * @param maxRecords maximum number of offsets in the plan
      */
     public @Nullable DeliveryPlan plan(int maxRecords, long nowMs) {
+        return plan(maxRecords, HeadLimit.NONE, nowMs);
+    }
+
+    /** As {@link #plan(int, long)}, for a partition that may have open transactions. */
+    public @Nullable DeliveryPlan plan(int maxRecords, HeadLimit limit, long nowMs) {
         long now = leading().advance(nowMs);
         for (int i = 0; i < state.groupCount(); i++) {
             GroupState group = state.groupAfter(lastPlanned);
@@ -172,7 +182,7 @@ public final class ConsumerMachine {
                             group,
                             leader(group.id()),
                             new DeliveryPlanner.PlanRequest(
-                                    nextPlanId, maxRecords, committedEnd, now));
+                                    nextPlanId, maxRecords, committedEnd, limit, now));
             if (plan != null) {
                 nextPlanId++;
                 return plan;
@@ -205,6 +215,32 @@ public final class ConsumerMachine {
     /** Cancels a plan, for example after a failed read. Its offsets can be planned again. */
     public void abandon(DeliveryPlan plan) {
         close(plan);
+    }
+
+    /**
+     * Ends a plan whose offsets below {@code end} belong to an open transaction, and parks them.
+     */
+    public ConsumerStep park(DeliveryPlan plan, long end, long nowMs) {
+        Turn turn = new Turn(state, leading().advance(nowMs));
+        GroupState group = state.group(plan.group());
+        if (close(plan) && group != null) {
+            Parking.park(turn, group, plan, end);
+        }
+        return turn.done();
+    }
+
+    /** Returns the offsets that a group has parked. */
+    public OffsetRanges parked(ObjectId group) {
+        GroupState found = state.group(group);
+        return found == null
+                ? OffsetRanges.empty()
+                : found.waiting().parkedIn(OffsetRanges.of(0, Long.MAX_VALUE));
+    }
+
+    /** Returns the transactions that hold locks in a group. */
+    public List<Long> lockers(ObjectId group) {
+        GroupState found = state.group(group);
+        return found == null ? List.of() : List.copyOf(found.locks().transactions());
     }
 
     /**

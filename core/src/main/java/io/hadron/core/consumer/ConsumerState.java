@@ -80,6 +80,13 @@ final class ConsumerState {
             case ConsumerEntry.OffsetsTrimmed e -> trimmed(e);
             case ConsumerEntry.Seeked e -> require(e.group()).seeked(e.epoch(), e.offset());
             case ConsumerEntry.PauseChanged e -> require(e.group()).pauseChanged(e.paused());
+            case ConsumerEntry.Parked e -> require(e.group()).parked(e.ranges());
+            case ConsumerEntry.Unparked e -> require(e.group()).waiting().unpark(e.ranges());
+            case ConsumerEntry.Locked e -> require(e.group()).locked(e);
+            case ConsumerEntry.Unlocked e -> {
+                saw(e.atMs());
+                groups.values().forEach(group -> group.unlocked(e));
+            }
         }
     }
 

@@ -18,7 +18,7 @@ public record ConsumerStep(List<ConsumerEntry> entries, List<ConsumerEffect> eff
      * waits for them. The order of the entries must not change.
      */
     public boolean canWait() {
-        return !effects.isEmpty() && effects.stream().allMatch(ConsumerEffect::isEarly);
+        return !effects.isEmpty() && effects.stream().allMatch(ConsumerEffect::canWait);
     }
 
     static final ConsumerStep NOTHING = new ConsumerStep(List.of(), List.of());

@@ -193,6 +193,16 @@ final class Delivery {
         return count;
     }
 
+    /** Whether all these offsets are live. */
+    boolean holds(OffsetRanges ranges) {
+        for (int i = 0; i < ranges.size(); i++) {
+            if (liveIn(ranges.from(i), ranges.to(i)) != ranges.to(i) - ranges.from(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Visits the live offsets in {@code [low, high)} with the attempts counted so far. */
     void visitLive(long low, long high, RunVisitor visitor) {
         for (int i = segmentEndingAbove(low); i < from.length && from[i] < high; i++) {

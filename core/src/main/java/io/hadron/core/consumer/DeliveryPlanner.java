@@ -15,10 +15,8 @@ final class DeliveryPlanner {
         if (group.paused() || leader.openPlan() != null || !leader.hasCredit()) {
             return null;
         }
-        long room =
-                Math.min(
-                        request.maxRecords(),
-                        group.settings().maxInFlight() - group.inFlightCount());
+        long held = group.inFlightCount() - group.locks().count();
+        long room = Math.min(request.maxRecords(), group.settings().maxInFlight() - held);
         if (room <= 0 || (group.settings().strictOrder() && blocked(group, request.nowMs()))) {
             return null;
         }
@@ -29,7 +27,8 @@ final class DeliveryPlanner {
         if (!due.isEmpty()) {
             return open(leader, new DeliveryPlan(group.id(), member, request.id(), false, due));
         }
-        long fresh = Math.min(most, freshRoom(group, request.committedEnd()));
+        long end = Math.min(request.committedEnd(), request.limit().of(group.id(), group.head()));
+        long fresh = Math.min(most, freshRoom(group, end));
         if (fresh <= 0) {
             return null;
         }
@@ -60,5 +59,5 @@ final class DeliveryPlanner {
     }
 
     /** The inputs of a plan apart from the group. */
-    record PlanRequest(long id, int maxRecords, long committedEnd, long nowMs) {}
+    record PlanRequest(long id, int maxRecords, long committedEnd, HeadLimit limit, long nowMs) {}
 }

@@ -53,6 +53,12 @@ final class GroupAudit {
                 waiting,
                 group.waiting().count());
         checkLetters();
+        for (LockTable.Lock lock : group.locks().all()) {
+            Invariant.check(
+                    group.inFlight().require(lock.number()).holds(lock.offsets()),
+                    "%s is not in flight",
+                    lock);
+        }
     }
 
     private void checkDelivery(Delivery delivery) {

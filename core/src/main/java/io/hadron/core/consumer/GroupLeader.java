@@ -47,6 +47,18 @@ final class GroupLeader {
      */
     private long uncertainTo;
 
+    /** Deliveries with a lower number are from earlier terms, and only locks keep them alive. */
+    private long firstNumber;
+
+    void firstNumber(long number) {
+        firstNumber = number;
+    }
+
+    /** Whether the member that got the delivery is still connected. */
+    boolean hasMemberOf(Delivery delivery) {
+        return delivery.number() >= firstNumber && has(delivery.member());
+    }
+
     long uncertainTo() {
         return uncertainTo;
     }

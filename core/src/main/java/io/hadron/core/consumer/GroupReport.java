@@ -18,7 +18,12 @@ final class GroupReport {
 
     GroupStatus status(long committedEnd) {
         TreeMap<Long, Long> held = new TreeMap<>();
-        group.inFlight().forEach(d -> held.merge(d.member(), (long) d.liveCount(), Long::sum));
+        group.inFlight()
+                .forEach(d ->
+                        held.merge(
+                                d.member(),
+                                d.liveCount() - group.locks().countOf(d.number()),
+                                Long::sum));
         List<MemberStatus> members = new ArrayList<>();
         if (leader != null) {
             for (long member : leader.members()) {
@@ -45,11 +50,13 @@ final class GroupReport {
         return new GroupStatus.Progress(
                 group.head(),
                 outstanding,
-                group.inFlightCount(),
-                group.waiting().count(),
+                group.inFlightCount() - group.locks().count(),
+                group.waiting().count() - group.waiting().parkedCount(),
                 letters,
                 oldestOutstanding(),
-                Math.max(0, committedEnd - group.head()) + outstanding);
+                Math.max(0, committedEnd - group.head()) + outstanding,
+                group.waiting().parkedCount(),
+                group.locks().count());
     }
 
     private long oldestOutstanding() {
@@ -74,6 +81,10 @@ final class GroupReport {
         if (offset >= group.head()) {
             return new OffsetFate.AheadOfHead(group.head(), group.paused());
         }
+        List<LockTable.Lock> locks = group.locks().overlapping(offset, offset + 1);
+        if (!locks.isEmpty()) {
+            return new OffsetFate.LockedBy(locks.getFirst().transaction());
+        }
         OffsetFate[] found = {new OffsetFate.Finished()};
         group.inFlight()
                 .forEach(d -> {
@@ -89,8 +100,10 @@ final class GroupReport {
                         offset + 1,
                         (from, to, attempts, notBeforeMs) ->
                                 found[0] =
-                                        new OffsetFate.Waiting(
-                                                attempts, notBeforeMs, group.paused()));
+                                        notBeforeMs == WaitingRuns.PARKED
+                                                ? new OffsetFate.Undecided()
+                                                : new OffsetFate.Waiting(
+                                                        attempts, notBeforeMs, group.paused()));
         return found[0];
     }
 

@@ -26,6 +26,7 @@ final class GroupState {
     private final WaitingRuns waiting = new WaitingRuns();
     private final DeadLetterQueue letters = new DeadLetterQueue();
     private final GroupTally tally = new GroupTally();
+    private final LockTable locks = new LockTable();
 
     GroupState(ObjectId id, long revision, GroupSettings settings, long head) {
         Invariant.check(head >= 0, "invalid head %d", head);
@@ -83,6 +84,10 @@ final class GroupState {
         return tally;
     }
 
+    LockTable locks() {
+        return locks;
+    }
+
     /**
      * Returns the number of unfinished messages that {@code maxOutstanding} limits. Dead letters of
      * earlier epochs are included.
@@ -123,7 +128,6 @@ final class GroupState {
             takeFresh(entry, delivery);
         } else {
             entry.ranges().forEach(this::takeWaiting);
-            tally.add(Count.REDELIVERED, delivery.liveCount());
         }
         nextNumber++;
         inFlight.add(delivery);
@@ -154,6 +158,12 @@ final class GroupState {
     }
 
     private void takeWaiting(AttemptRange range) {
+        OffsetRanges offsets = OffsetRanges.of(range.from(), range.to());
+        tally.add(
+                Count.REDELIVERED,
+                range.attempt() > 1
+                        ? range.count()
+                        : waiting.select(offsets, time -> time != WaitingRuns.UNPARKED).count());
         waiting.visit(
                 range.from(),
                 range.to(),
@@ -287,6 +297,7 @@ final class GroupState {
         inFlight.clear();
         inFlightCount = 0;
         waiting.clear();
+        locks.drop(0, Long.MAX_VALUE);
     }
 
     void pauseChanged(boolean nowPaused) {
@@ -294,11 +305,63 @@ final class GroupState {
         paused = nowPaused;
     }
 
+    void parked(OffsetRanges ranges) {
+        if (ranges.first() < head) {
+            waiting.park(ranges);
+            return;
+        }
+        Invariant.check(
+                ranges.first() == head && ranges.size() == 1,
+                "parked offsets %s do not follow the head",
+                ranges);
+        waiting.add(head, ranges.end(), 0, WaitingRuns.PARKED);
+        head = ranges.end();
+    }
+
+    void locked(ConsumerEntry.Locked entry) {
+        OffsetRanges ranges = entry.ranges();
+        Delivery delivery = inFlight.require(entry.number());
+        Invariant.check(delivery.holds(ranges), "locked offsets %s are not all live", ranges);
+        delivery.take(ranges);
+        for (int i = 0; i < ranges.size(); i++) {
+            locks.add(
+                    new LockTable.Lock(
+                            entry.transaction(), entry.number(), ranges.from(i), ranges.to(i)));
+        }
+    }
+
+    void unlocked(ConsumerEntry.Unlocked entry) {
+        for (LockTable.Lock lock : locks.of(entry.transaction())) {
+            locks.remove(lock);
+            OffsetRanges ranges = lock.offsets();
+            switch (entry.ending()) {
+                case COMMITTED ->
+                        settled(
+                                new ConsumerEntry.SettledItem(
+                                        lock.number(), ConsumerEntry.SettledKind.ACKED, ranges, 0));
+                case WITHDRAWN -> {}
+                case REVOKED ->
+                        returned(
+                                new ConsumerEntry.ReturnedItem(lock.number(), ranges),
+                                ConsumerEntry.ReturnCause.TIMED_OUT);
+                case LOST -> {
+                    Delivery delivery = inFlight.require(lock.number());
+                    delivery.visitLive(
+                            lock.from(),
+                            lock.to(),
+                            (from, to, attempts, none) -> waiting.add(from, to, attempts - 1, 0));
+                    leave(delivery, ranges);
+                    tally.add(Count.RETURNED, ranges.count());
+                }
+            }
+        }
+    }
+
     void termStarted() {
         List<Delivery> all = new ArrayList<>();
         inFlight.forEach(all::add);
         for (Delivery delivery : all) {
-            OffsetRanges ranges = liveRanges(delivery);
+            OffsetRanges ranges = locks.unlocked(liveRanges(delivery));
             wait(delivery, ranges, 0);
             leave(delivery, ranges);
             tally.add(Count.RETURNED, ranges.count());
@@ -344,7 +407,7 @@ final class GroupState {
         }
     }
 
-    private static OffsetRanges liveRanges(Delivery delivery) {
+    static OffsetRanges liveRanges(Delivery delivery) {
         OffsetRanges.Builder live = OffsetRanges.builder();
         delivery.visitLive((from, to, attempts, none) -> live.add(from, to));
         return live.build();
@@ -362,6 +425,7 @@ final class GroupState {
     }
 
     private long dropInFlight(long from, long to) {
+        locks.drop(from, to);
         List<Delivery> touched = new ArrayList<>();
         inFlight.forEach(delivery -> {
             if (delivery.liveIn(from, to) > 0) {

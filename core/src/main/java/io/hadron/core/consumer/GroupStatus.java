@@ -32,6 +32,8 @@ public record GroupStatus(
      * @param deadLettering messages that were given up but whose copies are not confirmed yet
      * @param oldestOutstanding the lowest unfinished offset, or the head if there is none
      * @param lag unfinished messages up to the committed end, including those not delivered yet
+     * @param parked passed records of open transactions; they do not count as waiting
+     * @param locked messages whose ack is in a transaction; they do not count as in flight
      */
     public record Progress(
             long head,
@@ -40,5 +42,7 @@ public record GroupStatus(
             long waiting,
             long deadLettering,
             long oldestOutstanding,
-            long lag) {}
+            long lag,
+            long parked,
+            long locked) {}
 }

@@ -78,7 +78,7 @@ final class HandOut {
         for (int i = 0; i < records.size(); i++) {
             group.waiting().visit(records.from(i), records.to(i), attempts);
         }
-        OffsetRanges gone = waitingIn(read.minus(records));
+        OffsetRanges gone = group.waiting().select(read.minus(records), _ -> true);
         if (!gone.isEmpty()) {
             skip(gone);
         }
@@ -96,18 +96,6 @@ final class HandOut {
         }
     }
 
-    private OffsetRanges waitingIn(OffsetRanges ranges) {
-        OffsetRanges.Builder found = OffsetRanges.builder();
-        for (int i = 0; i < ranges.size(); i++) {
-            group.waiting()
-                    .visit(
-                            ranges.from(i),
-                            ranges.to(i),
-                            (from, to, attempts, notBeforeMs) -> found.add(from, to));
-        }
-        return found.build();
-    }
-
     private void skip(OffsetRanges ranges) {
         turn.decide(new ConsumerEntry.OffsetsSkipped(group.id(), ranges));
         turn.effect(new ConsumerEffect.Skipped(group.id(), SkipCause.NO_RECORD, ranges.count()));
@@ -117,7 +105,8 @@ final class HandOut {
         long number = group.nextNumber();
         boolean reports = leader.reports(plan.member());
         boolean buffered = reports && countsTakes;
-        boolean again = !plan.fresh() || plan.ranges().first() < leader.uncertainTo();
+        boolean again =
+                !(plan.fresh() || isUnparked()) || plan.ranges().first() < leader.uncertainTo();
         Delivered handOut =
                 new Delivered(group.id(), number, plan.member(), turn.nowMs(), headAfter, ranges);
         turn.decide(buffered ? new ConsumerEntry.Buffered(handOut) : handOut);
@@ -138,5 +127,12 @@ final class HandOut {
         turn.effect(
                 new ConsumerEffect.Deliver(
                         group.id(), plan.member(), token, ranges, buffered && again, early));
+    }
+
+    /** Whether no record of the plan was handed out before, because all were parked. */
+    private boolean isUnparked() {
+        return group.waiting()
+                .select(plan.ranges(), time -> time != WaitingRuns.UNPARKED)
+                .isEmpty();
     }
 }

@@ -27,4 +27,10 @@ public sealed interface OffsetFate {
      * The message was acked, rejected or dead-lettered, or the offset has no record for consumers.
      */
     record Finished() implements OffsetFate {}
+
+    /** The group has passed the record, whose transaction is open. */
+    record Undecided() implements OffsetFate {}
+
+    /** The ack of the message is part of a transaction that has not ended. */
+    record LockedBy(long transaction) implements OffsetFate {}
 }

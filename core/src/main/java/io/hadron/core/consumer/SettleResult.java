@@ -11,8 +11,14 @@ package io.hadron.core.consumer;
  *     same delivery
  * @param stale the remaining offsets, which were not changed; if there are any, the wire code is
  *     {@code STALE_DELIVERY}
+ * @param locked whether nothing was applied because a transaction has locked some of the messages
  */
-public record SettleResult(long applied, OffsetRanges stale) {
+public record SettleResult(long applied, OffsetRanges stale, boolean locked) {
+    static final SettleResult LOCKED = new SettleResult(0, OffsetRanges.empty(), true);
+
+    public SettleResult(long applied, OffsetRanges stale) {
+        this(applied, stale, false);
+    }
 
     public boolean isStale() {
         return !stale.isEmpty();

@@ -36,6 +36,20 @@ final class Settler {
         for (SettleItem item : items) {
             results.add(settle(item));
         }
+        decide();
+        leader.active(member, turn.nowMs());
+        turn.effect(new ConsumerEffect.SettleReply(results, onlyTakes(items)));
+    }
+
+    /** Fails the attempt of live messages whose member is gone, as its nack would have. */
+    void nackFor(Delivery delivery, OffsetRanges ranges) {
+        DeliveryToken token =
+                new DeliveryToken(turn.state().term(), group.epoch(), delivery.number());
+        nack(SettleItem.nack(token, ranges, SettleItem.BACKOFF), delivery, ranges);
+        decide();
+    }
+
+    private void decide() {
         if (!settled.isEmpty()) {
             turn.state().saw(turn.nowMs());
             turn.decided(new Settled(group.id(), turn.nowMs(), settled));
@@ -43,8 +57,6 @@ final class Settler {
         for (GivenUp each : givenUp) {
             DeadLetters.giveUp(turn, group, each.cause(), each.reason(), each.ranges());
         }
-        leader.active(member, turn.nowMs());
-        turn.effect(new ConsumerEffect.SettleReply(results, onlyTakes(items)));
     }
 
     private static boolean onlyTakes(List<SettleItem> items) {
@@ -62,12 +74,14 @@ final class Settler {
             return new SettleResult(0, item.ranges());
         }
         OffsetRanges ranges = item.ranges();
-        boolean allLive = true;
-        for (int i = 0; i < ranges.size() && allLive; i++) {
-            allLive =
-                    delivery.liveIn(ranges.from(i), ranges.to(i)) == ranges.to(i) - ranges.from(i);
+        if (!item.kind().keeps()
+                && group.locks().touches(ranges)
+                && group.locks().countOf(delivery.number()) > 0) {
+            turn.effect(
+                    new ConsumerEffect.CreditChanged(member, delivery.number(), -ranges.count()));
+            return SettleResult.LOCKED;
         }
-        if (allLive) {
+        if (delivery.holds(ranges)) {
             apply(item, delivery, ranges);
             return new SettleResult(ranges.count(), OffsetRanges.empty());
         }
@@ -216,5 +230,15 @@ final class Settler {
                     (from, to, attempt, none) -> live.add(new AttemptRange(from, to, attempt)));
         }
         return live;
+    }
+
+    /** Restarts the ack timeout of messages that were locked. */
+    static void renew(Turn turn, GroupLeader leader, Delivery delivery, OffsetRanges ranges) {
+        Deadlines deadlines = delivery.deadlines();
+        if (deadlines != null) {
+            long untilMs = turn.nowMs() + deadlines.timeoutMs();
+            extend(delivery, deadlines, ranges, untilMs);
+            leader.deadline(untilMs);
+        }
     }
 }

@@ -20,14 +20,19 @@ final class SnapshotCodec {
     /** Some deliveries do not count as an attempt yet. */
     private static final int SOME_UNCOUNTED = 2;
 
+    /** As version 2, with the locks after each group. Written only while there are locks. */
+    private static final int SOME_LOCKED = 3;
+
     private SnapshotCodec() {}
 
     static byte[] encode(ConsumerState state) {
         ByteWriter out = new ByteWriter();
         int version =
-                state.groups().stream().anyMatch(SnapshotCodec::hasUncounted)
-                        ? SOME_UNCOUNTED
-                        : ALL_COUNTED;
+                state.groups().stream().anyMatch(group -> group.locks().count() > 0)
+                        ? SOME_LOCKED
+                        : state.groups().stream().anyMatch(SnapshotCodec::hasUncounted)
+                                ? SOME_UNCOUNTED
+                                : ALL_COUNTED;
         out.writeByte(version);
         out.writeNumber(state.term());
         out.writeNumber(state.lastMs());
@@ -61,7 +66,7 @@ final class SnapshotCodec {
 
     private static ConsumerState read(ByteReader in) {
         int version = in.readByte();
-        if (version != ALL_COUNTED && version != SOME_UNCOUNTED) {
+        if (version < ALL_COUNTED || version > SOME_LOCKED) {
             throw new MalformedConsumerDataException("snapshot has an unknown version");
         }
         ConsumerState state = new ConsumerState();
@@ -90,6 +95,14 @@ final class SnapshotCodec {
         writeDeliveries(group, version, out);
         writeWaiting(group.waiting(), version, out);
         writeLetters(group.letters(), out);
+        if (version == SOME_LOCKED) {
+            out.writeNumber(group.locks().all().size());
+            for (LockTable.Lock lock : group.locks().all()) {
+                out.writeNumber(lock.transaction());
+                out.writeNumber(lock.number());
+                out.writeRanges(lock.offsets());
+            }
+        }
     }
 
     private static GroupState readGroup(int version, ByteReader in) {
@@ -114,6 +127,11 @@ final class SnapshotCodec {
         }
         readWaiting(group.waiting(), version, in);
         readLetters(group.letters(), in);
+        for (int i = version == SOME_LOCKED ? in.readCount(5) : 0; i > 0; i--) {
+            group.locked(
+                    new ConsumerEntry.Locked(
+                            group.id(), in.readNumber(), in.readNumber(), in.readRanges()));
+        }
         return group;
     }
 
@@ -154,7 +172,7 @@ final class SnapshotCodec {
      * version in which attempts may be 0, all attempts are stored plus 1.
      */
     private static void writeWaiting(WaitingRuns waiting, int version, ByteWriter out) {
-        new WaitingWriter(out, version - ALL_COUNTED).write(waiting);
+        new WaitingWriter(out, version == ALL_COUNTED ? 0 : 1).write(waiting);
     }
 
     private static void readWaiting(WaitingRuns waiting, int version, ByteReader in) {
@@ -166,7 +184,7 @@ final class SnapshotCodec {
                 return;
             }
             for (AttemptRange range : ranges) {
-                int attempts = range.attempt() - (version - ALL_COUNTED);
+                int attempts = range.attempt() - (version == ALL_COUNTED ? 0 : 1);
                 waiting.add(range.from(), range.to(), attempts, notBeforeMs);
             }
         }

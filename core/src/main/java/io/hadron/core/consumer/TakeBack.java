@@ -18,9 +18,11 @@ final class TakeBack {
         RunVisitor collector = DeadLetters.collector(group, exhausted);
         group.inFlight()
                 .forEach(delivery -> {
-                    if (delivery.member() == member) {
-                        items.add(new ReturnedItem(delivery.number(), OffsetRanges.empty()));
-                        delivery.visitLive(collector);
+                    if (delivery.member() == member
+                            && delivery.liveCount() > group.locks().countOf(delivery.number())) {
+                        OffsetRanges held = group.locks().unlocked(GroupState.liveRanges(delivery));
+                        items.add(item(delivery, held));
+                        visit(delivery, held, collector);
                     }
                 });
         decide(turn, group, ReturnCause.MEMBER_GONE, items, exhausted);
@@ -39,7 +41,9 @@ final class TakeBack {
                 .forEach(delivery -> {
                     Deadlines deadlines = delivery.deadlines();
                     if (deadlines != null) {
-                        OffsetRanges late = late(turn.nowMs(), delivery, deadlines, leader);
+                        OffsetRanges late =
+                                group.locks()
+                                        .unlocked(late(turn.nowMs(), delivery, deadlines, leader));
                         if (!late.isEmpty()) {
                             visit(delivery, late, collector);
                             items.add(item(delivery, late));

@@ -1,7 +1,10 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.machine.Invariant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * messages skips the other chunks.
  */
 final class WaitingRuns {
+    /** The time of a record whose transaction is open: it is never due. */
+    static final long PARKED = Long.MAX_VALUE;
+
+    /** The time of a record that was parked and never handed out. It is due. */
+    static final long UNPARKED = 1;
 
     private static final long UNKNOWN = -1;
     private static final int FIRST_ROOM = 4;
@@ -34,6 +42,7 @@ final class WaitingRuns {
 
     private int used;
     private long count;
+    private long parked;
 
     /** The number of chunks at the front in which no message is due before {@link #idleUntilMs}. */
     private int idleChunks;
@@ -48,6 +57,57 @@ final class WaitingRuns {
 
     boolean isEmpty() {
         return count == 0;
+    }
+
+    long parkedCount() {
+        return parked;
+    }
+
+    /** Returns the waiting offsets within the ranges whose time passes the test. */
+    OffsetRanges select(OffsetRanges ranges, LongPredicate time) {
+        OffsetRanges.Builder found = OffsetRanges.builder();
+        for (int i = 0; i < ranges.size(); i++) {
+            visit(
+                    ranges.from(i),
+                    ranges.to(i),
+                    (from, to, attempts, notBeforeMs) -> {
+                        if (time.test(notBeforeMs)) {
+                            found.add(from, to);
+                        }
+                    });
+        }
+        return found.build();
+    }
+
+    OffsetRanges parkedIn(OffsetRanges ranges) {
+        return parked == 0 ? OffsetRanges.empty() : select(ranges, time -> time == PARKED);
+    }
+
+    void park(OffsetRanges ranges) {
+        retime(ranges, PARKED, PARKED);
+    }
+
+    void unpark(OffsetRanges ranges) {
+        retime(ranges, UNPARKED, 0);
+    }
+
+    /** Changes the time of waiting offsets, depending on whether they have had an attempt. */
+    private void retime(OffsetRanges ranges, long untriedMs, long triedMs) {
+        record Tried(long from, long to, int attempts) {}
+        List<Tried> runs = new ArrayList<>();
+        for (int i = 0; i < ranges.size(); i++) {
+            visit(
+                    ranges.from(i),
+                    ranges.to(i),
+                    (from, to, attempts, time) -> runs.add(new Tried(from, to, attempts)));
+            remove(ranges.from(i), ranges.to(i));
+        }
+        runs.forEach(run ->
+                add(
+                        run.from(),
+                        run.to(),
+                        run.attempts(),
+                        run.attempts() == 0 ? untriedMs : triedMs));
     }
 
     /** Returns the lowest waiting offset. There must be one. */
@@ -66,6 +126,7 @@ final class WaitingRuns {
         Invariant.check(
                 from < to && to - from <= Integer.MAX_VALUE, "invalid run from %d to %d", from, to);
         count += to - from;
+        parked += notBeforeMs == PARKED ? to - from : 0;
         if (used == 0) {
             addChunk(0, new RunChunk(FIRST_ROOM));
             chunk(0).insert(0, from, to, attempts, notBeforeMs);
@@ -95,6 +156,7 @@ final class WaitingRuns {
                     from,
                     to);
             long stop = Math.min(to, chunk(c).to(run));
+            parked -= chunk(c).notBefore(run) == PARKED ? stop - at : 0;
             cut(c, run, at, stop);
             count -= stop - at;
             at = stop;
@@ -105,6 +167,7 @@ final class WaitingRuns {
         Arrays.fill(chunks, null);
         used = 0;
         count = 0;
+        parked = 0;
         idleChunks = 0;
         idleUntilMs = Long.MAX_VALUE;
         nextUpcomingMs = UNKNOWN;

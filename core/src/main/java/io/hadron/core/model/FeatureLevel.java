@@ -16,6 +16,8 @@ import java.util.List;
  * <tr><td>2</td><td>consumer groups: hand-outs that count when messages are taken (entry 17,
  *     settlement 20, snapshots of version 2)</td></tr>
  * <tr><td>3</td><td>metadata: commands for new terms name the learners that their sender knew</td></tr>
+ * <tr><td>4</td><td>transactions: the namespace _hadron, intents, control batches 101 and 102,
+ *     their messages between nodes, consumer entries 13 to 16, snapshots of version 3</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -23,7 +25,10 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
+
+    /** The first level with transactions. */
+    public static final int TRANSACTIONS = 4;
 
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
@@ -31,7 +36,8 @@ public final class FeatureLevel {
                     "consumer groups count an attempt when the application takes the message, not when"
                             + " it is sent",
                     "a copy that has just become complete still counts when its partition gets another"
-                            + " leader at that moment");
+                            + " leader at that moment",
+                    "clients can use transactions");
 
     private FeatureLevel() {}
 

@@ -5,8 +5,13 @@ public record NamespaceName(String value) implements Comparable<NamespaceName> {
     /** The default namespace. It always exists and cannot be removed. */
     public static final NamespaceName DEFAULT = new NamespaceName("default");
 
+    private static final String SYSTEM_NAME = "_hadron";
+
+    /** The namespace of the broker's own objects. Documents cannot name it. */
+    public static final NamespaceName SYSTEM = new NamespaceName(SYSTEM_NAME);
+
     public NamespaceName {
-        String problem = Names.namespaceProblem(value);
+        String problem = value.equals(SYSTEM_NAME) ? null : Names.namespaceProblem(value);
         if (problem != null) {
             throw new IllegalArgumentException("namespace " + Names.quoted(value) + ": " + problem);
         }

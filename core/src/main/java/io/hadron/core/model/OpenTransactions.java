@@ -9,17 +9,15 @@ public enum OpenTransactions {
      * Continues with later records. The skipped records are delivered when their transaction
      * commits.
      */
-    SKIP("skip", true),
+    SKIP("skip"),
 
     /** Waits at the first record of the open transaction. */
-    WAIT("wait", false);
+    WAIT("wait");
 
     private final String text;
-    private final boolean available;
 
-    OpenTransactions(String text, boolean available) {
+    OpenTransactions(String text) {
         this.text = text;
-        this.available = available;
     }
 
     public static Optional<OpenTransactions> of(String text) {
@@ -28,10 +26,5 @@ public enum OpenTransactions {
 
     public String text() {
         return text;
-    }
-
-    /** Whether this version supports the value. */
-    public boolean available() {
-        return available;
     }
 }

@@ -52,6 +52,10 @@ final class ConsumerModel {
 
     void step(ConsumerInput input) {
         switch (input) {
+            case ConsumerInput.LockMessages _,
+                    ConsumerInput.EndLocks _,
+                    ConsumerInput.RecordsDecided _ ->
+                    throw new AssertionError("the model has no transactions");
             case ConsumerInput.GroupConfigured in -> configure(in);
             case ConsumerInput.DeleteGroup in -> groups.remove(in.group());
             case ConsumerInput.MemberJoined in -> {

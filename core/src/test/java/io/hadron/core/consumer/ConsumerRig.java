@@ -262,6 +262,8 @@ final class ConsumerRig {
                                                             + ", stale "
                                                             + r.stale()
                                                     : "settled " + r.applied()));
+            case ConsumerEffect.CommitApplied _, ConsumerEffect.CreditChanged _ ->
+                    say.accept(effect.toString());
             case ConsumerEffect.Reply r -> {
                 if (!r.outcome().equals(ConsumerOutcome.DONE)) {
                     say.accept("refused: " + r.outcome());

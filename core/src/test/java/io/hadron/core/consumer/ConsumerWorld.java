@@ -327,6 +327,8 @@ final class ConsumerWorld {
 
     private void perform(ConsumerEffect effect, long decidedMs) {
         switch (effect) {
+            case ConsumerEffect.CommitApplied _, ConsumerEffect.CreditChanged _ ->
+                    throw new AssertionError("the model has no transactions");
             case ConsumerEffect.Deliver d -> {
                 boolean counted = !countsTakes || d.member() % 3 == 0;
                 checker(d.group())

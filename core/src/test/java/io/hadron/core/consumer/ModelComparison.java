@@ -37,6 +37,8 @@ final class ModelComparison {
         ModelPlace place = group.unfinished.get(offset);
         boolean same =
                 switch (fate) {
+                    case OffsetFate.Undecided _, OffsetFate.LockedBy _ ->
+                            throw new AssertionError("the model has no transactions");
                     case OffsetFate.BelowLowMark f -> place == null && offset < model.lowMark;
                     case OffsetFate.AheadOfHead f -> place == null && offset >= group.head;
                     case OffsetFate.Finished f -> place == null && offset < group.head;

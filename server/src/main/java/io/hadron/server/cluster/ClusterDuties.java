@@ -6,9 +6,11 @@ import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.controller.VoterChanges;
 import io.hadron.core.cluster.controller.VoterStep;
+import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.leadership.AwaitedNodes;
 import io.hadron.core.cluster.leadership.TermRests;
 import io.hadron.core.cluster.placement.Rebalancer;
+import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
@@ -56,6 +58,10 @@ final class ClusterDuties implements AutoCloseable {
     private final VoterChanges voters = new VoterChanges();
     private final AwaitedNodes awaited = new AwaitedNodes();
     private CompletableFuture<?> seating = CompletableFuture.completedFuture(null);
+
+    /** The last change of the number of replicas of the transaction controllers. */
+    private CompletableFuture<?> adapting = CompletableFuture.completedFuture(null);
+
     private volatile boolean stopped;
     private long plannedVersion = -1;
 
@@ -110,6 +116,15 @@ final class ClusterDuties implements AutoCloseable {
             return;
         }
         MetadataView view = controller.current();
+        ChangeSet replicas = TransactionStream.adaptation(view);
+        if (replicas != null && adapting.isDone()) {
+            adapting =
+                    controller
+                            .submit(
+                                    MetadataCommand.ApplyChangeSet.of(
+                                            replicas, System.currentTimeMillis()))
+                            .toCompletableFuture();
+        }
         if (view.nodes().size() < 2 && controller.members().size() < 2) {
             return;
         }

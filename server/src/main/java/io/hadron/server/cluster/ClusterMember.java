@@ -268,6 +268,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
                 StateParts here = message.getStateParts();
                 groups.confirmed(from, here.getGroup(), here.getCopy(), here.getParts());
             }
+            case TRANSACTION -> groups.received(message.getTransaction());
             case BATCH_PART -> couriers.received(from, message.getBatchPart());
             case BATCH_ANSWER -> couriers.received(from, message.getBatchAnswer());
             case MESSAGE_NOT_SET ->

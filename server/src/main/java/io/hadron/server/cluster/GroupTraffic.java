@@ -6,6 +6,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.wire.peer.TransactionMessage;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,9 @@ public interface GroupTraffic {
      */
     void received(NodeId from, long group, PeerMessage message, @Nullable Payload bytes)
             throws FrameException;
+
+    /** Hands over a message between a transaction controller and a participant. */
+    void received(TransactionMessage message);
 
     /** Another replica has received this many parts of a copy of a group's state. */
     void confirmed(NodeId from, long group, long copy, int parts);

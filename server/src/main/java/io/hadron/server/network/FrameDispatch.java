@@ -12,9 +12,13 @@ import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ProduceRequest;
+import io.hadron.proto.wire.TxBatch;
+import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.Welcome;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,9 +115,9 @@ final class FrameDispatch implements FrameSink {
             return Failures.of(ErrorCode.UNKNOWN_METHOD, "method " + head.method());
         }
         boolean large = frameBytes > limits.frameBytes() || payloadBytes > limits.batchBytes();
-        if (large && method == Method.PRODUCE) {
-            ProduceRequest request = FrameCodec.header(headBytes, 0, head, ProduceRequest.parser());
-            Failure refusal = context.handler().judgeLarge(request.getGroup(), payloadBytes);
+        OptionalLong target = large ? targetOf(method, head, headBytes) : OptionalLong.empty();
+        if (target.isPresent()) {
+            Failure refusal = context.handler().judgeLarge(target.getAsLong(), payloadBytes);
             if (refusal != null) {
                 return refusal;
             }
@@ -137,8 +141,27 @@ final class FrameDispatch implements FrameSink {
         return null;
     }
 
+    /**
+     * Returns the partition of a request with exactly one batch, whose stream may allow a larger
+     * frame.
+     */
+    private static OptionalLong targetOf(Method method, FrameHead head, ByteBuffer headBytes)
+            throws FrameException {
+        if (method == Method.PRODUCE) {
+            return OptionalLong.of(
+                    FrameCodec.header(headBytes, 0, head, ProduceRequest.parser()).getGroup());
+        }
+        List<TxBatch> batches =
+                method == Method.TX
+                        ? FrameCodec.header(headBytes, 0, head, TxRequest.parser()).getBatchesList()
+                        : List.of();
+        return batches.size() == 1
+                ? OptionalLong.of(batches.getFirst().getGroup())
+                : OptionalLong.empty();
+    }
+
     private static boolean opensChannel(Method method) {
-        return method == Method.READ_OPEN || method == Method.SUBSCRIBE;
+        return method == Method.READ_OPEN || method == Method.SUBSCRIBE || method == Method.TX_OPEN;
     }
 
     @Override

@@ -55,4 +55,16 @@ final class NettyPayload implements Payload {
     ByteBuf forWrite() {
         return buffer.slice(start, length);
     }
+
+    @Override
+    public Payload extract(int offset, int bytes) {
+        Payload view = slice(offset, bytes);
+        try {
+            return bytes < length / 2
+                    ? new NettyPayload(buffer.copy(start + offset, bytes))
+                    : view.retain();
+        } catch (OutOfMemoryError _) {
+            return view.retain(); // the copy is optional
+        }
+    }
 }

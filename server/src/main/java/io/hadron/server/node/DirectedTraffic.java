@@ -4,6 +4,7 @@ import io.hadron.control.log.MalformedMessageException;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
+import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
 import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
@@ -12,6 +13,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.LogSummary;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.server.cluster.GroupTraffic;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Passes messages of other nodes to the shards of their control groups. Any thread. */
-record DirectedTraffic(ReplicaDirector director, Partitions partitions) implements GroupTraffic {
+record DirectedTraffic(ReplicaDirector director, Partitions partitions, TransactionRoutes routes)
+        implements GroupTraffic {
     @Override
     public void received(NodeId from, long group, PeerMessage message, @Nullable Payload bytes)
             throws FrameException {
@@ -46,6 +49,11 @@ record DirectedTraffic(ReplicaDirector director, Partitions partitions) implemen
     @Override
     public void peerChanged(NodeId peer, boolean up) {
         director.peerChanged(peer, up);
+    }
+
+    @Override
+    public void received(TransactionMessage message) {
+        routes.received(message);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
+import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.model.NodeId;
 import io.hadron.server.cluster.ClusterMember;
@@ -47,7 +48,8 @@ record HostedGroups(
             ControllerLink controller,
             Partitions partitions,
             BrokerMetrics metrics) {
-        TrafficMeters traffic = new TrafficMeters(metrics.streams());
+        TrafficMeters traffic =
+                new TrafficMeters(metrics.streams(), new TransactionMeters(metrics, partitions));
         NodeClock clock = NodeClock.start(config.node().data(), storage.timer());
         metrics.gauge(
                 "hadron.clock.ahead.seconds",
@@ -62,6 +64,9 @@ record HostedGroups(
                         new BatchCourier(peers, new SecureRandom().nextLong(), System::nanoTime),
                         new BatchReception(
                                 peers, partitions::partition, storage.buffers(), largestBatch));
+        TransactionRoutes routes =
+                new TransactionRoutes(
+                        self, controller::metadata, partitions, couriers.outgoing(), peers);
         ReplicaDirector director =
                 NodeGroups.direct(
                         new NodeGroups.Controller(
@@ -85,7 +90,8 @@ record HostedGroups(
                                 storage.buffers(),
                                 traffic,
                                 clock,
-                                config.limits().directMemory().bytes() / KEPT_SHARE),
+                                config.limits().directMemory().bytes() / KEPT_SHARE,
+                                routes),
                         partitions,
                         new GroupDefinitions(
                                 self, controller::metadata, partitions, couriers.outgoing()),
@@ -93,7 +99,7 @@ record HostedGroups(
         ClusterMember member =
                 new ClusterMember(
                         self,
-                        new DirectedTraffic(director, partitions),
+                        new DirectedTraffic(director, partitions, routes),
                         couriers,
                         clock,
                         storage.timer());

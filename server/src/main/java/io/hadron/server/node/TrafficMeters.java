@@ -6,9 +6,11 @@ import io.hadron.server.metrics.StreamMeters;
 /** Feeds the meters of records. */
 final class TrafficMeters implements TrafficObserver {
     private final StreamMeters meters;
+    private final TransactionMeters transactions;
 
-    TrafficMeters(StreamMeters meters) {
+    TrafficMeters(StreamMeters meters, TransactionMeters transactions) {
         this.meters = meters;
+        this.transactions = transactions;
     }
 
     @Override
@@ -48,5 +50,21 @@ final class TrafficMeters implements TrafficObserver {
         } else {
             meters.tailMiss();
         }
+    }
+
+    @Override
+    public void transactionCommitted(long records, long bytes, long acks, long nanos) {
+        transactions.committed();
+        if (records > 0) {
+            meters.produced(records, bytes, nanos);
+        }
+        if (acks > 0) {
+            meters.settled(acks, nanos);
+        }
+    }
+
+    @Override
+    public void transactionRolledBack() {
+        transactions.rolledBack();
     }
 }

@@ -1,6 +1,7 @@
 package io.hadron.server.request;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeInfo;
@@ -54,7 +55,9 @@ final class ClusterAnswers {
                             .setPort(at.port()));
         }
         if (request.getStreamsCount() == 0) {
-            view.streams().forEach(stream -> response.addStreams(stream(view, stream)));
+            view.streams().stream()
+                    .filter(stream -> !stream.name().equals(TransactionStream.NAME))
+                    .forEach(stream -> response.addStreams(stream(view, stream)));
         }
         for (String name : request.getStreamsList()) {
             SchemaObject.StreamInfo stream = find(view, name);

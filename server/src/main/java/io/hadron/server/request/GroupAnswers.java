@@ -2,7 +2,6 @@ package io.hadron.server.request;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.GroupOperations;
-import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.StreamController;
@@ -122,21 +121,9 @@ final class GroupAnswers {
                             } else {
                                 reply.value(
                                         GroupWire.explain(
-                                                found,
-                                                recordsAhead(
-                                                        partition, found, request.getOffset())));
+                                                found, group, partition, request.getOffset()));
                             }
                         }));
-    }
-
-    /** The number of records that the group will receive before the given one. */
-    private static long recordsAhead(StreamController partition, OffsetFate fate, long offset) {
-        if (!(fate instanceof OffsetFate.AheadOfHead ahead)) {
-            return 0;
-        }
-        ReplicaLog log = partition.log();
-        long unwritten = log.controlOffsetsFrom(ahead.head()) - log.controlOffsetsFrom(offset);
-        return offset - ahead.head() - unwritten;
     }
 
     TrimResponse trim(TrimRequest request) throws RequestFailure, InterruptedException {

@@ -1,9 +1,14 @@
 package io.hadron.server.request;
 
+import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.OffsetFate;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.IntentTable;
+import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.ExplainResponse;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.GroupUnanswered;
@@ -39,9 +44,22 @@ final class GroupWire {
         return info.build();
     }
 
-    /** Explains the state of a message. The names of the states are stable. */
-    static ExplainResponse explain(OffsetFate fate, long recordsBefore) {
+    /** Explains the state of an offset in a group. Shard thread only. */
+    static ExplainResponse explain(
+            OffsetFate fate, GroupInfo group, StreamController partition, long offset) {
+        IntentTable intents = partition.intents();
         return switch (fate) {
+            case OffsetFate.Undecided _ -> undecided(intents.undecidedAt(offset));
+            case OffsetFate.AheadOfHead _ when intents.undecidedAt(offset) != null ->
+                    undecided(intents.undecidedAt(offset));
+            case OffsetFate.AheadOfHead _, OffsetFate.Finished _ when intents.isDropped(offset) ->
+                    answer("FINISHED", "its transaction was rolled back, so it is never delivered");
+            case OffsetFate.LockedBy lock ->
+                    answer(
+                            "LOCKED",
+                            "its ack is part of transaction "
+                                    + TransactionIds.text(lock.transaction())
+                                    + ", which has not ended");
             case OffsetFate.BelowLowMark below ->
                     answer(
                             "REMOVED",
@@ -53,8 +71,9 @@ final class GroupWire {
                             "not handed out yet: the group's head is "
                                     + ahead.head()
                                     + ", "
-                                    + recordsBefore
+                                    + recordsBetween(partition, ahead.head(), offset)
                                     + " records before it"
+                                    + obstacle(group, intents, ahead.head(), offset)
                                     + (ahead.paused() ? "; the group is paused" : ""));
             case OffsetFate.InFlight flight ->
                     answer(
@@ -89,6 +108,32 @@ final class GroupWire {
                             "FINISHED",
                             "acked, rejected, dead-lettered, or no record for consumers");
         };
+    }
+
+    private static ExplainResponse undecided(@Nullable Intent intent) {
+        return answer(
+                "UNDECIDED",
+                "it is delivered if "
+                        + (intent == null
+                                ? "its transaction"
+                                : "transaction " + TransactionIds.text(intent.transaction()))
+                        + " commits");
+    }
+
+    private static long recordsBetween(StreamController partition, long from, long to) {
+        return to
+                - from
+                - (partition.visible().hiddenFrom(from) - partition.visible().hiddenFrom(to));
+    }
+
+    /** Names the open transaction that keeps an ordered group from reaching the offset. */
+    private static String obstacle(GroupInfo group, IntentTable intents, long head, long offset) {
+        boolean strict = group.spec().delivery().maxInFlight() == 1;
+        Intent intent = intents.undecidedFrom(strict ? head - 1 : head);
+        boolean waits = strict || group.spec().openTransactions() == OpenTransactions.WAIT;
+        return waits && intent != null && intent.from() < offset
+                ? "; the group waits for transaction " + TransactionIds.text(intent.transaction())
+                : "";
     }
 
     private static ExplainResponse answer(String reason, String text) {

@@ -5,7 +5,9 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.MembershipResult;
+import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.placement.Drains;
+import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
@@ -132,6 +134,7 @@ final class NodeAnswers {
                             .setAdvice("Send the request to another node, with --url.")
                             .build());
         }
+        before = withoutTransactionReplicas(before, id);
         NodeRemoveResponse.Builder response = NodeRemoveResponse.newBuilder();
         if (before.node(id) != null) {
             OnlyCopies.of(before, id).forEach(copy -> response.addLost(copy.name()));
@@ -145,6 +148,32 @@ final class NodeAnswers {
         }
         leaveController(id);
         return response.build();
+    }
+
+    /**
+     * Takes the replicas of the transaction controllers from a drained node, if no other node has
+     * room for them.
+     */
+    private MetadataView withoutTransactionReplicas(MetadataView before, NodeId id)
+            throws RequestFailure, InterruptedException {
+        if (!TransactionStream.aloneKeeps(before, id)) {
+            return before;
+        }
+        ChangeSet fewer = TransactionStream.beforeRemoval(before);
+        if (fewer != null
+                && commands.send(
+                                MetadataCommand.ApplyChangeSet.of(
+                                        fewer, System.currentTimeMillis()))
+                        instanceof MetadataOutcome.Rejected rejected) {
+            throw SchemaWire.rejected(rejected.problems());
+        }
+        long deadline = System.nanoTime() + LEAVE_NANOS;
+        MetadataView now = metadata.fresh();
+        while (TransactionStream.aloneKeeps(now, id) && System.nanoTime() - deadline < 0) {
+            TimeUnit.MILLISECONDS.sleep(LEAVE_AGAIN_MS);
+            now = metadata.fresh();
+        }
+        return now;
     }
 
     private static RequestFailure stays(NodeId id, RequestFailure refused) {
@@ -291,6 +320,13 @@ final class NodeAnswers {
 
     private static List<String> losses(ControlGroup group, RecoverRequest request, NodeId leader) {
         String partition = request.getStream() + "/" + request.getPartition();
+        if (request.getStream().equals(TransactionStream.NAME.toString())) {
+            return List.of(
+                    partition
+                            + ": commits that node "
+                            + leader
+                            + " does not hold count as rolled back, and a part of such a transaction may remain");
+        }
         return List.of(
                 partition
                         + ": records that node "

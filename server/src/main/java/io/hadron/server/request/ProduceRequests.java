@@ -7,6 +7,7 @@ import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.partition.BatchInfo;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
@@ -39,7 +40,7 @@ final class ProduceRequests {
     /** Why a batch above the usual limit is refused, or null. */
     @Nullable Failure judgeLarge(long group, int batchBytes) {
         try {
-            return checks.judgeLarge(batchBytes, lookup.partition(group).maxRecordBytes());
+            return checks.judgeLarge(batchBytes, lookup.known(group).maxRecordBytes());
         } catch (RequestFailure e) {
             return e.failure();
         }
@@ -52,6 +53,12 @@ final class ProduceRequests {
         StreamController partition = lookup.partition(header.getGroup());
         Payload payload = request.payload();
         BatchInfo batch = checks.check(payload.bytes(), partition.maxRecordBytes());
+        PartitionLookup.requireWritable(partition.place());
+        if (batch.isIntent()) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_BATCH,
+                    "a batch of a transaction must be sent on its channel");
+        }
         oldRecords.check(partition.place(), batch.maxTimestampMs(), header.getPartitions() != 0);
         int timeout = header.getTimeoutMs() == 0 ? DEFAULT_TIMEOUT_MS : header.getTimeoutMs();
         ProduceCall call =

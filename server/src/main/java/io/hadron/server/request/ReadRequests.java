@@ -84,7 +84,10 @@ record ReadRequests(PartitionLookup lookup) {
                     resolve(
                             partition,
                             header.getStart(),
-                            from -> reader.open(new ReadChannel(partition, channel, from, credit)));
+                            from ->
+                                    reader.open(
+                                            new ReadChannel(partition, channel, from, credit)
+                                                    .skipsUndecided(header.getSkipUndecided())));
                 });
     }
 

@@ -30,6 +30,8 @@ import io.hadron.proto.wire.NodeRemoveRequest;
 import io.hadron.proto.wire.NodeSetRequest;
 import io.hadron.proto.wire.RecoverRequest;
 import io.hadron.proto.wire.TrimRequest;
+import io.hadron.proto.wire.TxListRequest;
+import io.hadron.proto.wire.TxQuestion;
 import io.hadron.proto.wire.UpgradeRequest;
 import io.hadron.raft.ClusterController;
 import io.hadron.server.cluster.ClusterSight;
@@ -50,6 +52,8 @@ public final class Requests {
     private final FreshMetadata fresh;
     private final ProduceRequests produce;
     private final ReadRequests read;
+    private final TransactionRequests transact;
+    private final TransactionAnswers transactions;
     private final ConsumeRequests consume;
     private final MetadataWatches watches;
     private final ClusterAnswers cluster;
@@ -73,11 +77,10 @@ public final class Requests {
         this.metadata = metadata;
         this.fresh = new FreshMetadata(node.controller());
         PartitionLookup lookup = new PartitionLookup(partitions, metadata);
-        this.produce =
-                new ProduceRequests(
-                        lookup,
-                        new BatchChecks(config.limits(), node.cluster()::latestTimeMs),
-                        traffic);
+        BatchChecks checks = new BatchChecks(config.limits(), node.cluster()::latestTimeMs);
+        this.produce = new ProduceRequests(lookup, checks, traffic);
+        this.transact = new TransactionRequests(lookup, checks);
+        this.transactions = new TransactionAnswers(lookup, fresh, commands, watch);
         this.read = new ReadRequests(lookup);
         this.consume = new ConsumeRequests(lookup, fresh, traffic, virtualThreads);
         this.cluster = new ClusterAnswers(metadata, fresh, config.limits().recordBytes());
@@ -129,6 +132,15 @@ public final class Requests {
                 atOnce(Method.SUBSCRIBE, consume::subscribe),
                 atOnce(Method.SETTLE, consume::settle),
                 atOnce(Method.CLOSE, (_, _) -> refuseClose()),
+                // Transactions
+                blocking(Method.TX_PREPARE, _ -> transactions.prepare()),
+                atOnce(Method.TX_OPEN, transact::open),
+                atOnce(Method.TX_LEASE, transact::lease),
+                takingOver(Method.TX, transact::statements),
+                blocking(Method.TX_STATUS, TxQuestion.parser(), transactions::status),
+                blocking(Method.TX_LIST, TxListRequest.parser(), transactions::list),
+                blocking(Method.TX_DESCRIBE, TxQuestion.parser(), transactions::describe),
+                blocking(Method.TX_ABORT, TxQuestion.parser(), transactions::abort),
                 // Schema
                 blocking(Method.PLAN, ChangeRequest.parser(), schema::plan),
                 blocking(Method.APPLY, ChangeRequest.parser(), schema::apply),

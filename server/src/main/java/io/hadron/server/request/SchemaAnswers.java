@@ -98,6 +98,7 @@ final class SchemaAnswers {
         List<ObjectRef> refs = new ArrayList<>();
         for (io.hadron.proto.wire.ObjectRef object : request.getObjectsList()) {
             refs.add(ref(object));
+            requireOwn(refs.getLast().namespaceName());
         }
         ChangeSet.Options options =
                 request.getAllowDataLoss()
@@ -163,7 +164,7 @@ final class SchemaAnswers {
 
     private static NamespaceName namespace(String name) throws RequestFailure {
         try {
-            return name.isEmpty() ? NamespaceName.DEFAULT : new NamespaceName(name);
+            return name.isEmpty() ? NamespaceName.DEFAULT : requireOwn(new NamespaceName(name));
         } catch (IllegalArgumentException e) {
             throw new RequestFailure(ErrorCode.INVALID_NAME, String.valueOf(e.getMessage()));
         }
@@ -224,13 +225,26 @@ final class SchemaAnswers {
         for (SchemaObject object : all) {
             ObjectRef ref = object.ref();
             String namespace = ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace();
-            if (matches(request.getKind(), ref.kind().text())
+            boolean hidden =
+                    ref.namespaceName().equals(NamespaceName.SYSTEM)
+                            && request.getNamespace().isEmpty();
+            if (!hidden
+                    && matches(request.getKind(), ref.kind().text())
                     && matches(request.getNamespace(), namespace)
                     && matches(request.getName(), ref.name())) {
                 response.addObjects(info(object));
             }
         }
         return response.build();
+    }
+
+    private static NamespaceName requireOwn(NamespaceName namespace) throws RequestFailure {
+        if (namespace.equals(NamespaceName.SYSTEM)) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_NAME,
+                    "the namespace " + namespace + " belongs to the broker");
+        }
+        return namespace;
     }
 
     private static boolean matches(String wanted, String found) {

@@ -63,4 +63,9 @@ final class FakeDirectory implements GroupDirectory {
     public boolean deletesByAge(DeadLetterTarget target) {
         return false;
     }
+
+    @Override
+    public boolean waitsForTransactions(ObjectId group) {
+        return false;
+    }
 }

@@ -12,6 +12,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.EarlyRoom;
+import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
@@ -133,7 +134,8 @@ final class PartitionBench implements AutoCloseable {
                                         PartitionLimits.DEFAULT,
                                         TrafficObserver.NONE,
                                         new EarlyRoom(1 << 20),
-                                        clock)));
+                                        clock,
+                                        new NoTransactions())));
         consumers =
                 ask(() ->
                         new ConsumerController(

@@ -16,6 +16,7 @@ import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.EarlyRoom;
+import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
@@ -114,7 +115,8 @@ final class ReplicaNode {
                                                     PartitionLimits.DEFAULT,
                                                     TrafficObserver.NONE,
                                                     new EarlyRoom(1 << 20),
-                                                    StreamClock.of(InstantSource.system()))));
+                                                    StreamClock.of(InstantSource.system()),
+                                                    new NoTransactions())));
             services =
                     new ConsumerServices(
                             logs,

@@ -44,4 +44,9 @@ final class NowhereDirectory implements GroupDirectory {
     public boolean deletesByAge(DeadLetterTarget target) {
         return false;
     }
+
+    @Override
+    public boolean waitsForTransactions(ObjectId group) {
+        return false;
+    }
 }

@@ -16,6 +16,7 @@ import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.EarlyRoom;
+import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
@@ -121,7 +122,8 @@ class ReplicaDirectorTest {
                         PartitionLimits.DEFAULT,
                         TrafficObserver.NONE,
                         new EarlyRoom(1 << 20),
-                        StreamClock.of(clock)),
+                        StreamClock.of(clock),
+                        new NoTransactions()),
                 new ConsumerServices(
                         logs,
                         LeaderHints.NONE,

@@ -11,6 +11,7 @@ import io.hadron.proto.wire.peer.GroupLog;
 import io.hadron.proto.wire.peer.LogSurveyAnswer;
 import io.hadron.proto.wire.peer.LogSurveyRequest;
 import io.hadron.proto.wire.peer.NodeMessage;
+import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.server.cluster.GroupTraffic.LogState;
 import io.hadron.server.peer.PeerNetwork;
 import io.hadron.server.peer.PeerPlace;
@@ -95,6 +96,9 @@ class LogSurveyTest {
     }
 
     private final class Logs implements GroupTraffic {
+        @Override
+        public void received(TransactionMessage message) {}
+
         @Override
         public CompletableFuture<Map<ControlGroupId, LogState>> survey(
                 Collection<ControlGroupId> groups) {

@@ -15,9 +15,12 @@ import io.hadron.control.node.GroupDefinitions;
 import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
+import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.session.Payload;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
+import io.hadron.control.transaction.TransactionController;
+import io.hadron.control.transaction.TransactionDesk;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.FeatureLevel;
@@ -36,6 +39,7 @@ import io.hadron.simulation.sabotage.NewsSabotage;
 import io.hadron.simulation.sabotage.PeerSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.sabotage.TermSabotage;
+import io.hadron.simulation.sabotage.TransactionSabotage;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Life;
 import io.hadron.simulation.world.Links;
@@ -109,6 +113,7 @@ public final class Broker {
     private final Peers peers;
     private final Partitions partitions = new Partitions();
     private final Couriers couriers;
+    private final TransactionRoutes routes;
     private final DeliveryTimes deliveries;
     private final ReplicaDirector director;
     private final TermSabotage terms;
@@ -144,6 +149,9 @@ public final class Broker {
                 new Couriers(
                         new BatchCourier(peers, dice.between(1, 1 << 30), shard::nanoTime),
                         new BatchReception(peers, partitions::partition, buffers, MAX_BATCH));
+        this.routes =
+                new TransactionRoutes(
+                        identity.node, () -> metadata, partitions, couriers.outgoing(), peers);
         this.deliveries = new DeliveryTimes(life);
         this.terms = new TermSabotage(bug, identity.node);
         this.messages = new PeerSabotage(bug, store, this::isNamedLeader);
@@ -192,7 +200,8 @@ public final class Broker {
                         buffers,
                         deliveries,
                         StreamClock.of(clock),
-                        ROOM),
+                        ROOM,
+                        new TransactionSabotage(routes, bug, life)),
                 partitions,
                 new LetterSabotage(definitions, bug, life),
                 List.of(shard));
@@ -282,6 +291,8 @@ public final class Broker {
             couriers.received(from, message.getBatchPart());
         } else if (message.hasBatchAnswer()) {
             couriers.received(from, message.getBatchAnswer());
+        } else if (message.hasTransaction()) {
+            routes.received(message.getTransaction());
         }
     }
 
@@ -342,7 +353,12 @@ public final class Broker {
 
     /** The leader of the stream, as far as this process knows, or null. */
     public @Nullable NodeId leader() {
-        ControlGroup known = group(crc().ids().stream());
+        return leader(crc().ids().stream());
+    }
+
+    /** The leader of a control group, as this process knows it. */
+    public @Nullable NodeId leader(long group) {
+        ControlGroup known = group(group);
         return known == null ? null : known.leader();
     }
 
@@ -384,7 +400,7 @@ public final class Broker {
         return links.getOrDefault(group, 0);
     }
 
-    Partitions partitions() {
+    public Partitions partitions() {
         return partitions;
     }
 
@@ -430,5 +446,11 @@ public final class Broker {
 
     PlantedBug bug() {
         return around.bug;
+    }
+
+    /** Returns the operations of a transaction controller that this process leads, or null. */
+    public @Nullable TransactionDesk desk(long group) {
+        TransactionController controller = partitions.transactions(group);
+        return controller == null ? null : controller.desk();
     }
 }

@@ -33,6 +33,14 @@ public final class SimRecords {
 
     /** Encodes one batch with these values. */
     ByteBuffer encode(List<String> values, ProducerStamp producer, long timestampMs) {
+        return copy(fill(values, timestampMs).build(producer, Compression.NONE));
+    }
+
+    ByteBuffer intent(List<String> values, long transaction, long timestampMs) {
+        return copy(fill(values, timestampMs).buildIntent(transaction));
+    }
+
+    private BatchBuilder fill(List<String> values, long timestampMs) {
         builder.begin(ByteBuffer.allocate(MOST_BYTES));
         for (String value : values) {
             byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
@@ -40,7 +48,10 @@ public final class SimRecords {
                 throw new IllegalArgumentException("too many values for one batch");
             }
         }
-        ByteBuffer batch = builder.build(producer, Compression.NONE);
+        return builder;
+    }
+
+    private static ByteBuffer copy(ByteBuffer batch) {
         return ByteBuffer.allocate(batch.remaining()).put(batch).flip();
     }
 

@@ -2,6 +2,7 @@ package io.hadron.simulation.client;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.Directory;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.world.Dice;
@@ -94,5 +95,16 @@ public final class Surroundings {
 
     Dice dice() {
         return dice;
+    }
+
+    /**
+     * Connects to the process that a random node takes for the leader of a control group. Returns
+     * null if either is down.
+     */
+    @Nullable ChannelLink connect(long group, ChannelLink.Listener listener) {
+        Broker asked = directory.process(dice.pick(directory.nodes()));
+        NodeId leader = asked == null ? null : asked.leader(group);
+        Broker process = leader == null ? null : directory.process(leader);
+        return process == null ? null : new ChannelLink(process, group, dice, listener);
     }
 }

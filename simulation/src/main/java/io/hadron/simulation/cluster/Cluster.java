@@ -50,7 +50,13 @@ public final class Cluster implements Directory {
     private List<NodeId> present;
     private int lives;
 
-    public Cluster(Scheduler scheduler, Faults faults, Dice dice, History history, PlantedBug bug) {
+    public Cluster(
+            Scheduler scheduler,
+            Faults faults,
+            Dice dice,
+            History history,
+            PlantedBug bug,
+            boolean transactions) {
         this.scheduler = scheduler;
         this.faults = faults;
         this.dice = dice;
@@ -60,7 +66,7 @@ public final class Cluster implements Directory {
         ids.forEach(id -> nodes.put(id, new SimNode(id)));
         this.present = ids;
         this.voters = new Voters(ids);
-        var crc = new SimCrc(size.nodes(), size.replicas());
+        var crc = new SimCrc(size.nodes(), size.replicas(), transactions);
         this.port = new CrcPort(crc, scheduler, links, dice.split());
         this.audit = new Audit(crc, this);
         var wires = new Broker.Wires(new Network(scheduler, faults), links, port);

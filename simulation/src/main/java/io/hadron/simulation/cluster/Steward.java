@@ -13,6 +13,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.simulation.crc.GroupView;
 import io.hadron.simulation.crc.SimCrc;
+import io.hadron.simulation.crc.TransactionSetup;
 import io.hadron.simulation.sabotage.GroupIds;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -250,7 +251,15 @@ public final class Steward {
      */
     List<List<Long>> families() {
         GroupIds ids = crc().ids();
-        return List.of(List.of(ids.stream(), ids.consumers()), List.of(ids.letters()));
+        List<List<Long>> all =
+                new ArrayList<>(
+                        List.of(List.of(ids.stream(), ids.consumers()), List.of(ids.letters())));
+        TransactionSetup more = crc().transactions();
+        if (more != null) {
+            all.add(List.of(more.ledger(), more.ledgerConsumers()));
+            all.add(List.of(more.controller()));
+        }
+        return all;
     }
 
     boolean balances() {

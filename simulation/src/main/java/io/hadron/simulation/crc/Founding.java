@@ -10,6 +10,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.machine.MetadataMachine;
+import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.Transition;
 import io.hadron.core.model.Backoff;
@@ -24,9 +25,12 @@ import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OpenTransactions;
+import io.hadron.core.model.Ordering;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.simulation.sabotage.GroupIds;
@@ -89,6 +93,50 @@ final class Founding {
         apply(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("founding", wishes, ChangeSet.Options.NONE), 0));
+    }
+
+    /** Adds the objects of a run with transactions. */
+    TransactionSetup addTransactions(int replicas) {
+        List<DesiredObject> wishes =
+                List.of(
+                        stream(name("ledger"), replicas),
+                        endless("movers", "orders", OpenTransactions.SKIP),
+                        endless("passing", "ledger", OpenTransactions.SKIP),
+                        endless("waiting", "ledger", OpenTransactions.WAIT));
+        apply(
+                MetadataCommand.ApplyChangeSet.of(
+                        ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
+        apply(MetadataCommand.ApplyChangeSet.of(TransactionStream.changes(1, replicas, 0), 0));
+        ObjectId system = Objects.requireNonNull(state.stream(TransactionStream.NAME)).id();
+        return new TransactionSetup(
+                only(ControlGroupKind.SPC, "ledger"),
+                only(ControlGroupKind.SCC, "ledger"),
+                state.controlGroupsOf(ControlGroupKind.SPC, system).getFirst().id().value(),
+                id("movers"),
+                id("passing"),
+                id("waiting"));
+    }
+
+    /** A group that never gives a message up. */
+    private static DesiredGroup endless(String name, String stream, OpenTransactions mode) {
+        var delivery =
+                new DeliveryPolicy(
+                        20,
+                        DeliveryPolicy.MAX_DELIVERIES,
+                        SEQUENCE.backoff(),
+                        Duration.ofMillis(700),
+                        60);
+        return new DesiredGroup(
+                name(name),
+                Labels.NONE,
+                new GroupSpec(
+                        new ObjectName(stream),
+                        Ordering.NONE,
+                        delivery,
+                        null,
+                        new StartPosition.First(),
+                        mode),
+                Origin.NONE);
     }
 
     private static QualifiedName name(String name) {

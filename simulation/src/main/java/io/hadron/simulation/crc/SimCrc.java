@@ -46,6 +46,7 @@ public final class SimCrc {
     private record Decision(MetadataState state, List<MetadataEvent> events) {}
 
     private final GroupIds ids;
+    private final @Nullable TransactionSetup transactions;
     private final List<SimGroup> consumerGroups;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
@@ -55,8 +56,9 @@ public final class SimCrc {
     private int registered;
 
     /** Creates the initial nodes and groups; see {@link Founding}. */
-    public SimCrc(int nodes, int replicas) {
+    public SimCrc(int nodes, int replicas, boolean withTransactions) {
         var founding = new Founding(nodes, replicas);
+        this.transactions = withTransactions ? founding.addTransactions(replicas) : null;
         this.state = founding.state();
         this.ids = founding.ids();
         this.consumerGroups = founding.consumerGroups();
@@ -151,7 +153,20 @@ public final class SimCrc {
     }
 
     public List<Long> groups() {
-        return List.of(ids.stream(), ids.letters(), ids.consumers());
+        return transactions == null
+                ? List.of(ids.stream(), ids.letters(), ids.consumers())
+                : List.of(
+                        ids.stream(),
+                        ids.letters(),
+                        ids.consumers(),
+                        transactions.ledger(),
+                        transactions.ledgerConsumers(),
+                        transactions.controller());
+    }
+
+    /** Null in a run without transactions. */
+    public @Nullable TransactionSetup transactions() {
+        return transactions;
     }
 
     /** The consumer groups of the stream. */

@@ -30,6 +30,7 @@ public final class HistoryChecker {
         var violations = new ArrayList<Violation>();
         new StreamRules(history, violations).check();
         new GroupRules(history, tolerance, violations).check();
+        new TransactionRules(history, violations).check();
         violations.sort((a, b) -> a.rule().compareTo(b.rule()));
         return violations;
     }

@@ -1,6 +1,7 @@
 package io.hadron.simulation.history;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 
 /** An event that a client of the broker saw or caused. Values are unique within a history. */
@@ -153,4 +154,53 @@ public sealed interface Observation {
             deadLetters = List.copyOf(deadLetters);
         }
     }
+
+    /**
+     * A record of a transaction.
+     *
+     * @param value unique in the history
+     * @param offset the offset that the client was told first, or -1
+     */
+    record Written(String partition, String value, long offset) {}
+
+    /**
+     * A transaction as its client saw it.
+     *
+     * @param input the value of the message that it acks; empty if none
+     * @param outcome OK for a commit, FAIL for a rollback, INFO if the client did not learn it
+     */
+    record Transacted(String id, String input, List<Written> records, Outcome outcome)
+            implements Observation {
+        public Transacted {
+            records = List.copyOf(records);
+        }
+    }
+
+    /** The answer to a question for the outcome of a transaction. */
+    record Resolved(String id, boolean committed) implements Observation {}
+
+    /** A reader or a group must be shown every record that is in the partition at the end. */
+    record Watching(String watcher, String partition) implements Observation {}
+
+    /** A reader or a group was shown a record of a transaction. */
+    record Shown(String watcher, Written record) implements Observation {}
+
+    /**
+     * A group that must wait for transactions got a record that lies behind an undecided record of
+     * this transaction.
+     */
+    record Overtaken(String watcher, String id) implements Observation {}
+
+    /**
+     * The state after all transactions have ended and all faults have healed.
+     *
+     * @param records the records of transactions that a new reader gets
+     * @param trimmed the values that retention may have deleted
+     * @param inputs the messages that must have been processed
+     */
+    record FinalTransactions(List<Written> records, Set<String> trimmed, Set<String> inputs)
+            implements Observation {}
+
+    /** A transaction, an intent or a lock has outlived the time allowed after healing. */
+    record Unfinished(String text) implements Observation {}
 }

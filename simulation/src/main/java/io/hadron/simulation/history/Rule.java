@@ -32,5 +32,18 @@ public enum Rule {
     /** A group that delivers one message at a time processes a partition in order. */
     C6_ORDER,
     /** A nacked message is not delivered again before its delay is over. */
-    C7_NACK_DELAY
+    C7_NACK_DELAY,
+    /**
+     * T-A: all records of a transaction are there, once, or none; every answer about its outcome
+     * agrees.
+     */
+    TA_ATOMICITY,
+    /** T-B: readers and groups are shown all committed records and no others. */
+    TB_ISOLATION,
+    /** T-D: after healing, every transaction ends at every participant. */
+    TD_CONVERGENCE,
+    /** T-E: of the transactions that ack a message, exactly one commits. */
+    TE_EXACTLY_ONCE,
+    /** T-F: an offset that a client was told is the offset of the committed record. */
+    TF_TOLD_OFFSETS
 }

@@ -125,4 +125,9 @@ public record LetterSabotage(GroupDirectory directory, PlantedBug bug, Life life
     public void skipped(PartitionPlace place, ConsumerEffect.Skipped skipped) {
         directory.skipped(place, skipped);
     }
+
+    @Override
+    public boolean waitsForTransactions(ObjectId group) {
+        return directory.waitsForTransactions(group);
+    }
 }

@@ -83,7 +83,32 @@ public enum PlantedBug {
     /** Requests that wait for an acknowledgement never time out. */
     V3_WAITS_NEVER_EXPIRE("V3"),
     /** The consumer controller is not told about disconnected members. */
-    V3_LOST_MEMBERS_STAY("V3");
+    V3_LOST_MEMBERS_STAY("V3"),
+
+    /** An intent counts as held when it has its offset. */
+    HELD_BEFORE_COMMITTED("TA"),
+    /** A commit keeps every batch of its transaction, also a repeated one. */
+    DECISION_NAMES_NOTHING("TA"),
+    /** Participants are told of a rollback while the decision is being replicated. */
+    ROLLBACK_WHILE_DECIDING("TA"),
+    /** A replica that does not lead the controller answers questions with a rollback. */
+    DEPOSED_LEADER_GUESSES("TA"),
+    /** A participant counts as done when the commit is sent to it. */
+    DONE_BEFORE_DURABLE("TA"),
+    /** A lock ends after a time, as a lease does. */
+    LEASE_ENDS_LOCK("TE"),
+    /** Participants never ask, so the open transactions of a lost controller stay. */
+    NOBODY_ASKS("TD"),
+    /** A client is told another offset than the one that the decision names. */
+    TOLD_OFFSET_MOVES("TF"),
+    /** A new leader has the head of a group, but not its parked offsets. */
+    PARKING_LOST_WITH_TERM("TB"),
+    /** A leader that starts from a snapshot lacks the parked offsets. */
+    PARKING_LOST_IN_SNAPSHOT("TB"),
+    /** A group takes undecided records for offsets without a record. */
+    OPEN_IS_NO_RECORD("TB"),
+    /** Retention deletes an open intent. */
+    RETENTION_PASSES_INTENT("TA");
 
     private final String promises;
 
@@ -99,5 +124,10 @@ public enum PlantedBug {
     /** Whether the bug shows only in clusters of several nodes. */
     public boolean needsCluster() {
         return compareTo(R1_TWO_LEADERS) >= 0;
+    }
+
+    /** Whether the bug shows only in runs with transactions. */
+    public boolean needsTransactions() {
+        return compareTo(HELD_BEFORE_COMMITTED) >= 0;
     }
 }

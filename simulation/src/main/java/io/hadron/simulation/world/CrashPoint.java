@@ -1,5 +1,8 @@
 package io.hadron.simulation.world;
 
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * Named points at which a process can die: before and after each step of a driver that changes the
  * disk or sends something to another process.
@@ -34,7 +37,22 @@ public enum CrashPoint {
     BEFORE_DELIVERY,
     BEFORE_SETTLED,
     BEFORE_DEAD_LETTER,
-    DEAD_LETTER_COMMITTED;
+    DEAD_LETTER_COMMITTED,
+
+    // Only runs with transactions pass the following points.
+    BEFORE_STATEMENT,
+    STATEMENT_HELD,
+    BEFORE_DECISION,
+    BEFORE_DONE,
+    BEFORE_QUESTION,
+    BEFORE_TRANSACTION_ANSWER;
+
+    /** Returns the points of transactions, or all others. */
+    public static List<CrashPoint> of(boolean transactions) {
+        return Arrays.stream(values())
+                .filter(point -> (point.compareTo(BEFORE_STATEMENT) >= 0) == transactions)
+                .toList();
+    }
 
     /**
      * Whether processes reach this point so rarely that they always die there if the point is

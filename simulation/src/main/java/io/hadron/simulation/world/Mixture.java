@@ -71,8 +71,8 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
         boolean alone = size.nodes == 1;
         var armed = new EnumMap<CrashPoint, Double>(CrashPoint.class);
         for (int i = dice.between(0, 3); i > 0; i--) {
-            CrashPoint[] points = CrashPoint.values();
-            CrashPoint point = points[dice.between(0, points.length - 1)];
+            List<CrashPoint> points = CrashPoint.of(false);
+            CrashPoint point = points.get(dice.between(0, points.size() - 1));
             double chance = dice.pick(List.of(0.002, 0.02, 0.2, 1.0));
             armed.put(point, point.isRare() ? 1.0 : chance);
         }
@@ -121,6 +121,25 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
                         disks.withStops(stops),
                         control)
                 .without(without);
+    }
+
+    /** Returns this mixture with one of the crash points of transactions armed as well. */
+    public Mixture withTransactionPoint(Dice dice) {
+        var armed = new EnumMap<CrashPoint, Double>(CrashPoint.class);
+        armed.putAll(deaths.armed);
+        armed.put(dice.pick(CrashPoint.of(true)), dice.pick(List.of(0.002, 0.02, 0.2)));
+        return new Mixture(
+                size,
+                new Deaths(
+                        armed,
+                        deaths.atPoints,
+                        deaths.kills,
+                        deaths.powerShare,
+                        deaths.blackouts,
+                        deaths.pauses),
+                wire,
+                disks,
+                control);
     }
 
     private static Size size(Dice dice, int nodes) {

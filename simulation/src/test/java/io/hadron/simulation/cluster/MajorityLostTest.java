@@ -38,7 +38,8 @@ class MajorityLostTest {
                     new Faults(dice.split(), calm),
                     dice.split(),
                     history,
-                    PlantedBug.NONE);
+                    PlantedBug.NONE,
+                    false);
 
     private static Mixture calm(Dice dice) {
         Mixture drawn = Mixture.draw(dice, EnumSet.allOf(FaultKind.class), 5);

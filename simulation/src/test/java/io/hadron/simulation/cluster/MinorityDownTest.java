@@ -48,7 +48,7 @@ class MinorityDownTest {
                             drawn.control());
             var history = new History();
             var faults = new Faults(dice.split(), calm);
-            cluster = new Cluster(scheduler, faults, dice.split(), history, PlantedBug.NONE);
+            cluster = new Cluster(scheduler, faults, dice.split(), history, PlantedBug.NONE, false);
             stream = cluster.port().crc().ids().stream();
             new Steward(cluster, scheduler, dice.split(), PlantedBug.NONE, false);
             var around =

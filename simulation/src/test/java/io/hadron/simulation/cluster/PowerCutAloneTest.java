@@ -75,7 +75,8 @@ class PowerCutAloneTest {
                             new Faults(dice.split(), calm),
                             dice.split(),
                             history,
-                            PlantedBug.NONE);
+                            PlantedBug.NONE,
+                            false);
         }
 
         /** Whether anything was lost. */

@@ -11,6 +11,7 @@ import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.Placement;
 import io.hadron.core.cluster.quorum.GroupPair;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
@@ -203,8 +204,15 @@ final class ObjectPlanner {
         if (spec.ordering() != Ordering.NONE) {
             notAvailable(wish, "spec.ordering", "ordering: key");
         }
-        if (spec.openTransactions() != OpenTransactions.SKIP) {
-            notAvailable(wish, "spec.openTransactions", "openTransactions: wait");
+        if (spec.openTransactions() != OpenTransactions.SKIP
+                && state.featureLevel() < FeatureLevel.TRANSACTIONS) {
+            problem(
+                    ProblemCode.NOT_AVAILABLE_YET,
+                    wish.origin().of("spec.openTransactions"),
+                    wish.ref()
+                            + ": openTransactions: wait needs feature level "
+                            + FeatureLevel.TRANSACTIONS,
+                    "raise the level with: hadron cluster upgrade");
         }
         return new Target.GroupTarget(wish.labels(), spec);
     }

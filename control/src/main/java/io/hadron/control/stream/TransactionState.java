@@ -1,0 +1,259 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.log.StoredState;
+import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.machine.PagedBits;
+import io.hadron.core.machine.StateTable;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.IntentTable;
+import io.hadron.core.partition.Marker;
+import io.hadron.core.transaction.DecisionTable;
+import io.hadron.core.transaction.TransactionEntry;
+import io.hadron.core.transaction.TransactionEntryCodec;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.ControlBatch;
+import io.hadron.storage.StoreOp;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transaction state of one replica: the intents of a partition, or the decisions of a
+ * transaction controller. It follows the committed log, and is stored with each checkpoint of the
+ * producer table.
+ *
+ * <p>A state key is "t", the letter of a table, and a number.
+ */
+public final class TransactionState {
+    private static final byte PREFIX = 't';
+    private static final byte OPEN = 'o';
+    private static final byte DROPPED = 'd';
+    private static final byte MARKERS = 'm';
+    private static final byte DECISIONS = 'x';
+    private static final byte COMMITTED = 'c';
+
+    /** The effect of the batch at this offset, which waits for its commit. */
+    private record Uncommitted(long offset, Runnable apply) {}
+
+    private final ReplicaLog log;
+    private final Consumer<Intent> onDecided;
+    private final IntentTable intents;
+    private final @Nullable DecisionTable decisions;
+    private final Deque<Uncommitted> uncommitted = new ArrayDeque<>(1);
+    private long appliedEnd;
+    private int unwritten;
+
+    /**
+     * Loads the state.
+     *
+     * @param onDisk whether the store has this state already; false for a copy from another replica
+     * @param onDecided gets the undecided intents that a committed marker ends
+     */
+    TransactionState(
+            PartitionPlace place,
+            ReplicaLog log,
+            StoredState state,
+            boolean onDisk,
+            Consumer<Intent> onDecided) {
+        this.log = log;
+        this.onDecided = onDecided;
+        this.appliedEnd = ProducerState.appliedIfReadable(state);
+        PagedBits dropped = new PagedBits(new Rows(DROPPED));
+        PagedBits markers = new PagedBits(new Rows(MARKERS));
+        PagedBits committed = new PagedBits(new Rows(COMMITTED));
+        this.intents = new IntentTable(new Rows(OPEN), dropped, markers, appliedEnd);
+        this.decisions =
+                place.holdsDecisions()
+                        ? new DecisionTable(
+                                TransactionIds.first(place.index()), new Rows(DECISIONS), committed)
+                        : null;
+        try {
+            state.forEach(
+                    new byte[] {PREFIX},
+                    (key, value) -> {
+                        long number = ByteBuffer.wrap(key).getLong(2);
+                        switch (key[1]) {
+                            case OPEN -> intents.restore(number, value);
+                            case DROPPED -> dropped.restore(number, value, onDisk);
+                            case MARKERS -> markers.restore(number, value, onDisk);
+                            case COMMITTED -> committed.restore(number, value, onDisk);
+                            case DECISIONS -> decisions().restore(value);
+                            default ->
+                                    throw new IllegalArgumentException(
+                                            "unknown transaction table " + key[1]);
+                        }
+                        return true;
+                    });
+        } catch (IllegalArgumentException
+                | InvariantViolation
+                | IndexOutOfBoundsException
+                | BufferUnderflowException e) {
+            if (!onDisk) {
+                throw new IllegalArgumentException("the copied transaction state is malformed", e);
+            }
+            log.unreadable(e);
+        }
+    }
+
+    public IntentTable intents() {
+        return intents;
+    }
+
+    /** The state of the transaction controller whose log this is. */
+    public DecisionTable decisions() {
+        if (decisions == null) {
+            throw new IllegalArgumentException(
+                    "control group " + log.group() + " is no transaction controller");
+        }
+        return decisions;
+    }
+
+    /** The tables contain the effects of all batches below this offset. */
+    public long appliedEnd() {
+        return appliedEnd;
+    }
+
+    /** Registers a batch that was replicated, or found in the log at the start. */
+    void logged(BatchView batch) {
+        long offset = batch.baseOffset();
+        if (offset < appliedEnd) {
+            return; // a copied state may be ahead of the log
+        }
+        if (batch.isControl()) {
+            control(batch, offset);
+        } else if (batch.isTransactional()) {
+            intents.appended(new Intent(batch.producerId(), offset, batch.nextOffset()));
+        }
+    }
+
+    private void control(BatchView batch, long offset) {
+        ByteBuffer value =
+                ControlBatch.valueOf(
+                        batch, decisions == null ? ControlBatch.MARKER : ControlBatch.DECISIONS);
+        if (value != null) {
+            uncommitted.add(
+                    decisions == null
+                            ? effect(offset, Marker.decode(value), () -> {})
+                            : effect(offset, TransactionEntryCodec.decode(value), () -> {}));
+        }
+    }
+
+    /** Whether an unreadable batch at this point of the log may have changed the state. */
+    boolean needsNextBatch() {
+        return decisions != null || !intents.transactions().isEmpty();
+    }
+
+    /**
+     * Appends a marker as the leader. The action runs when it is committed, which may be after the
+     * term.
+     */
+    void append(Marker marker, long nowMs, Runnable committed) {
+        uncommitted.add(
+                effect(
+                        log.appendControl(
+                                ControlBatch.of(ControlBatch.MARKER, marker.encode(), nowMs)),
+                        marker,
+                        committed));
+    }
+
+    /**
+     * Appends entries as the leader. The action runs when they are committed, which may be after
+     * the term.
+     */
+    public void append(List<TransactionEntry> entries, long nowMs, Runnable committed) {
+        ByteBuffer batch =
+                ControlBatch.of(
+                        ControlBatch.DECISIONS, TransactionEntryCodec.encode(entries), nowMs);
+        uncommitted.add(effect(log.appendControl(batch), entries, committed));
+    }
+
+    private Uncommitted effect(long offset, Marker marker, Runnable then) {
+        return new Uncommitted(
+                offset,
+                () -> {
+                    intents.marked(offset, marker).forEach(onDecided);
+                    then.run();
+                });
+    }
+
+    private Uncommitted effect(long offset, List<TransactionEntry> entries, Runnable then) {
+        return new Uncommitted(
+                offset,
+                () -> {
+                    entries.forEach(decisions()::apply);
+                    then.run();
+                });
+    }
+
+    void committed(long end) {
+        appliedEnd = Math.max(appliedEnd, end);
+        while (!uncommitted.isEmpty() && uncommitted.element().offset() < end) {
+            uncommitted.remove().apply().run();
+        }
+    }
+
+    void cut(long newEnd) {
+        uncommitted.removeIf(batch -> batch.offset() >= newEnd);
+        intents.cut(Math.max(newEnd, appliedEnd));
+    }
+
+    /** The log must be kept from this offset on, because no checkpoint can cover it yet. */
+    long neededFrom() {
+        return uncommitted.isEmpty() && intents.open().tailMap(appliedEnd).isEmpty()
+                ? Long.MAX_VALUE
+                : appliedEnd;
+    }
+
+    /** Writes the changes. The caller stores {@link #appliedEnd} in the same write. */
+    void store() {
+        intents.store(appliedEnd);
+        if (decisions != null) {
+            decisions.store();
+        }
+    }
+
+    /** Frees pages that were not used since the last call. */
+    void evict() {
+        if (unwritten == 0 && log.unsureFrom() == Long.MAX_VALUE) {
+            intents.evict();
+            if (decisions != null) {
+                decisions.evict();
+            }
+        }
+    }
+
+    private final class Rows implements StateTable {
+        private final byte table;
+
+        private Rows(byte table) {
+            this.table = table;
+        }
+
+        @Override
+        public byte @Nullable [] get(long key) {
+            return log.shard().store().getState(log.group(), bytes(key));
+        }
+
+        @Override
+        public void put(long key, byte[] value) {
+            unwritten++;
+            log.shard()
+                    .write(new StoreOp.PutState(log.group(), bytes(key), value), () -> unwritten--);
+        }
+
+        @Override
+        public void delete(long key) {
+            log.shard().write(new StoreOp.DeleteState(log.group(), bytes(key)));
+        }
+
+        private byte[] bytes(long key) {
+            return ByteBuffer.allocate(2 + Long.BYTES).put(PREFIX).put(table).putLong(key).array();
+        }
+    }
+}

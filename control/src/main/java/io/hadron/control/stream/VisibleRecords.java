@@ -1,0 +1,82 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.partition.IntentTable;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.ControlBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The committed log of a partition as its readers see it: without dropped and undecided records.
+ */
+public record VisibleRecords(StreamController partition) {
+    /**
+     * Returns the offset up to which a reader at this position may read without passing an
+     * undecided record.
+     */
+    long readableEnd(long from) {
+        return Math.min(partition.log().committedEnd(), partition.intents().decidedEnd(from));
+    }
+
+    /** Returns the first offset that a group at this head must not pass now. */
+    public long headLimit(long head, boolean waits) {
+        PartitionParticipant leader = partition.participantOrNull();
+        return partition
+                .intents()
+                .decidedEnd(waits || leader == null ? head : Math.max(head, leader.passableEnd()));
+    }
+
+    /** Counts the offsets from this one on that will never hold a record for readers. */
+    public long hiddenFrom(long offset) {
+        return partition.log().controlOffsetsFrom(offset) + partition.intents().hiddenFrom(offset);
+    }
+
+    /** The number of transactions that this leader has held for more than a minute. Thread-safe. */
+    public int overdue() {
+        PartitionParticipant leader = partition.participantOrNull();
+        return leader == null ? 0 : leader.overdue();
+    }
+
+    /** Reads up to the next undecided record, and replaces dropped batches by gaps. */
+    void read(long from, int maxBytes, Consumer<ReadResult> then) {
+        partition.read(
+                from,
+                readableEnd(from),
+                maxBytes,
+                result ->
+                        then.accept(
+                                result instanceof ReadResult.Batches found && partition.isServing()
+                                        ? censored(from, found)
+                                        : result));
+    }
+
+    private ReadResult censored(long from, ReadResult.Batches found) {
+        IntentTable intents = partition.intents();
+        if (from < intents.floor()) {
+            found.batches().forEach(batch -> batch.payload().release());
+            return new ReadResult.BelowLowMark(intents.floor());
+        }
+        List<StoredBatch> shown = new ArrayList<>(found.batches().size());
+        for (StoredBatch batch : found.batches()) {
+            if (intents.isDropped(batch.baseOffset())) {
+                batch.payload().release();
+                shown.add(gap(batch.lastOffset()));
+            } else {
+                shown.add(batch);
+            }
+        }
+        return new ReadResult.Batches(shown);
+    }
+
+    /** Returns a control batch that moves a client of any version past this offset. */
+    static StoredBatch gap(long lastOffset) {
+        ByteBuffer bytes = ControlBatch.of(ControlBatch.GAP, new byte[0], 0);
+        BatchView.setBaseOffset(bytes, 0, lastOffset);
+        return new StoredBatch(lastOffset, lastOffset, true, 0, new HeapPayload(bytes));
+    }
+}

@@ -1,0 +1,217 @@
+package io.hadron.control.transaction;
+
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Session;
+import io.hadron.core.model.Ending;
+import io.hadron.core.transaction.IdLeases;
+import io.hadron.core.transaction.Statements;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.TransactionLimits;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Outcome;
+import io.hadron.proto.wire.TxEnded;
+import io.hadron.proto.wire.TxLease;
+import io.hadron.proto.wire.TxRequest;
+import io.hadron.proto.wire.TxResponse;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The channel of one client to a transaction controller. It ends with the term at the latest. Shard
+ * thread only.
+ */
+public final class TransactionChannel {
+    private static final Failure BY_CLIENT =
+            Failures.of(ErrorCode.ROLLED_BACK, "its client rolled it back");
+
+    private final TransactionTerm term;
+    private final ClientChannel client;
+    private final long number;
+
+    /** The transactions whose outcome the client has not been told. */
+    private final Map<Long, RunningTransaction> own = new LinkedHashMap<>();
+
+    private boolean opened;
+    private @Nullable Failure closedWith;
+
+    TransactionChannel(TransactionTerm term, ClientChannel client, long number) {
+        this.term = term;
+        this.client = client;
+        this.number = number;
+    }
+
+    /** Answers a request with a new lease of ids. */
+    public void lease(Method method, long correlation) {
+        Failure closed = closedWith;
+        if (closed != null) {
+            if (opened) {
+                session().fail(method, correlation, closed);
+            } else {
+                client.fail(method, closed);
+            }
+            return;
+        }
+        OptionalLong first = term.machine().lease(number);
+        if (first.isPresent()) {
+            opened = true;
+            session()
+                    .respond(
+                            method,
+                            correlation,
+                            TxLease.newBuilder()
+                                    .setFirst(first.getAsLong())
+                                    .setCount(IdLeases.SIZE)
+                                    .build(),
+                            List.of());
+        } else {
+            Runnable again = () -> lease(method, correlation);
+            term.log().barrier(again, again);
+        }
+    }
+
+    /** Carries out a request, and answers it now or later. */
+    public void handle(TransactionCall call) {
+        term.shard().checkThread();
+        TxRequest header = call.header();
+        Failure refusal = closedWith;
+        RunningTransaction transaction = own.get(header.getId());
+        if (refusal == null && transaction == null) {
+            refusal = begin(header);
+            transaction = own.get(header.getId());
+        }
+        if (transaction == null || !transaction.isOpen()) {
+            refuse(call, refusal == null ? over(header.getId()) : refusal);
+        } else if (header.getThen() == TxRequest.Then.ROLL_BACK) {
+            call.discard();
+            term.rollBack(header.getId(), Ending.WITHDRAWN, BY_CLIENT);
+            respondAfterTurn(call.correlation(), TxResponse.getDefaultInstance());
+        } else {
+            transaction.take(call);
+        }
+    }
+
+    private @Nullable Failure begin(TxRequest header) {
+        long id = header.getId();
+        Statements statements = term.machine().begin(number, id);
+        if (statements == null) {
+            return over(id);
+        }
+        RunningTransaction transaction =
+                new RunningTransaction(term, this, id, statements, header.getTimeoutMs());
+        own.put(id, transaction);
+        term.begun(transaction);
+        Failure refusal = judgeBegin(header);
+        if (refusal != null) {
+            term.rollBack(id, Ending.WITHDRAWN, refusal);
+        }
+        return refusal;
+    }
+
+    private @Nullable Failure judgeBegin(TxRequest header) {
+        if (header.getTimeoutMs() < 1 || header.getTimeoutMs() > TransactionLimits.TIMEOUT_MS) {
+            return Failures.of(
+                    ErrorCode.INVALID_REQUEST,
+                    "timeout_ms must be 1 to " + TransactionLimits.TIMEOUT_MS);
+        }
+        if (own.size() > TransactionLimits.OPEN_PER_CHANNEL) {
+            return Failures.of(
+                    ErrorCode.TOO_MANY_TRANSACTIONS,
+                    "this client has "
+                            + TransactionLimits.OPEN_PER_CHANNEL
+                            + " open transactions on this node");
+        }
+        return term.machine().unfinished() > TransactionLimits.OPEN_PER_CONTROLLER
+                ? Failures.of(
+                        ErrorCode.TOO_MANY_TRANSACTIONS,
+                        "the controller has "
+                                + TransactionLimits.OPEN_PER_CONTROLLER
+                                + " unfinished transactions")
+                : null;
+    }
+
+    private Failure over(long id) {
+        String name = "transaction " + TransactionIds.text(id);
+        return switch (term.machine().phase(id)) {
+            case ROLLED_BACK, FORGOTTEN ->
+                    Failures.of(ErrorCode.ROLLED_BACK, "its id is no longer valid");
+            case DECIDING, COMMITTING, COMMITTED ->
+                    Failures.of(
+                            ErrorCode.TRANSACTION_ENDED, "the commit of " + name + " has begun");
+            case OPEN, UNKNOWN ->
+                    Failures.of(
+                            ErrorCode.UNKNOWN_TRANSACTION,
+                            name + " does not belong to this channel");
+        };
+    }
+
+    void refuse(TransactionCall call, Failure failure) {
+        call.discard();
+        session().fail(Method.TX, call.correlation(), failure);
+    }
+
+    /**
+     * Answers after the decisions of this turn have left, so that the client's next request finds
+     * them applied on this node.
+     */
+    void respondAfterTurn(long correlation, TxResponse response) {
+        term.shard()
+                .atTurnEnd(() -> session().respond(Method.TX, correlation, response, List.of()));
+    }
+
+    void committed(long id) {
+        own.remove(id);
+    }
+
+    void rolledBack(long id, Failure cause) {
+        own.remove(id);
+        if (closedWith == null && !cause.equals(BY_CLIENT)) {
+            session()
+                    .push(
+                            client.id(),
+                            TxEnded.newBuilder().setId(id).setCause(cause).build(),
+                            List.of());
+        }
+    }
+
+    /** Ends the channel because the client has closed or lost it. */
+    public void close() {
+        end(
+                Failures.builder(
+                                ErrorCode.CONNECTION_LOST,
+                                "the channel of the transaction is closed")
+                        .setOutcome(Outcome.UNKNOWN)
+                        .build());
+    }
+
+    void fail(Failure failure) {
+        end(failure);
+        if (opened) {
+            client.fail(Method.TX_OPEN, failure);
+        }
+    }
+
+    private void end(Failure failure) {
+        if (closedWith != null) {
+            return;
+        }
+        closedWith = failure.toBuilder().setOutcome(Outcome.DEFINITE).build();
+        for (RunningTransaction transaction : List.copyOf(own.values())) {
+            if (!term.rollBack(transaction.id(), Ending.LOST, failure)) {
+                transaction.failRequests(failure);
+            }
+        }
+        own.clear();
+        term.machine().close(number);
+        term.closed(this);
+    }
+
+    Session session() {
+        return client.session();
+    }
+}

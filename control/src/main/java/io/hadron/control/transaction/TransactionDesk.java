@@ -1,0 +1,149 @@
+package io.hadron.control.transaction;
+
+import io.hadron.control.session.Failures;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.Ending;
+import io.hadron.core.model.NodeInfo;
+import io.hadron.core.transaction.Phase;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.TransactionLimits;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.TxInfo;
+import io.hadron.proto.wire.TxListResponse;
+import io.hadron.proto.wire.TxPart;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers operators and other processes about the transactions of one controller. Use it only in
+ * the turn that returned it.
+ */
+public final class TransactionDesk {
+    private static final int LISTED = 1_000;
+    private static final int LISTED_PARTICIPANTS = 5;
+
+    private final TransactionTerm term;
+
+    TransactionDesk(TransactionTerm term) {
+        this.term = term;
+    }
+
+    /** Returns the oldest unfinished transactions, each with its first participants. */
+    public TxListResponse list() {
+        Set<Long> ids = new LinkedHashSet<>(term.machine().committing());
+        ids.removeAll(term.running().keySet()); // the commits of earlier terms come first
+        ids.addAll(term.running().keySet());
+        TxListResponse.Builder list =
+                TxListResponse.newBuilder().setOmitted(Math.max(0, ids.size() - LISTED));
+        ids.stream()
+                .limit(LISTED)
+                .forEach(id -> list.addTransactions(info(id, LISTED_PARTICIPANTS)));
+        return list.build();
+    }
+
+    /** Describes a transaction as it is now. */
+    public void describe(long id, Consumer<TxInfo> then, Consumer<Failure> failed) {
+        when(term.machine().phase(id) != Phase.UNKNOWN, () -> answer(id, then, failed), failed);
+    }
+
+    /**
+     * Rolls a transaction back if it is open, and waits for its decision otherwise. So the answer
+     * is final.
+     */
+    public void settle(long id, String why, Consumer<TxInfo> then, Consumer<Failure> failed) {
+        term.rollBack(id, Ending.REVOKED, Failures.of(ErrorCode.TRANSACTION_ABORTED, why));
+        Phase before = term.machine().phase(id);
+        when(
+                before != Phase.UNKNOWN && before != Phase.DECIDING,
+                () -> {
+                    if (before == Phase.UNKNOWN) {
+                        failed.accept(unknown(id));
+                    } else {
+                        answer(id, then, failed);
+                    }
+                },
+                failed);
+    }
+
+    private void when(boolean known, Runnable answer, Consumer<Failure> failed) {
+        if (known) {
+            answer.run();
+        } else {
+            term.log().barrier(answer, () -> failed.accept(term.ended()));
+        }
+    }
+
+    private void answer(long id, Consumer<TxInfo> then, Consumer<Failure> failed) {
+        if (term.machine().phase(id) == Phase.UNKNOWN) {
+            failed.accept(unknown(id));
+        } else {
+            TxInfo.Builder info = info(id, TransactionLimits.PARTICIPANTS);
+            term.machine()
+                    .parts(id)
+                    .forEach(part ->
+                            info.addParts(
+                                    TxPart.newBuilder()
+                                            .setGroup(part.group())
+                                            .addAllBaseOffsets(part.baseOffsets())));
+            then.accept(info.build());
+        }
+    }
+
+    private static Failure unknown(long id) {
+        return Failures.of(
+                ErrorCode.UNKNOWN_TRANSACTION,
+                "there is no transaction " + TransactionIds.text(id));
+    }
+
+    private TxInfo.Builder info(long id, int mostParticipants) {
+        Phase phase = term.machine().phase(id);
+        RunningTransaction running = term.running().get(id);
+        TxInfo.Builder info =
+                TxInfo.newBuilder()
+                        .setId(id)
+                        .setState(TxInfo.State.valueOf(phase.name()))
+                        .setWaitsFor(waitsFor(id, phase, running));
+        if (running != null) {
+            info.setAgeMs(running.ageMs())
+                    .setClient(running.client())
+                    .setRecords(running.size().records())
+                    .setAcks(running.size().acks());
+        } else if (phase == Phase.COMMITTING) {
+            info.setAgeMs(term.ageMs());
+        }
+        Collection<Long> participants =
+                running == null ? term.machine().missing(id) : running.statements().participants();
+        participants.stream()
+                .limit(mostParticipants)
+                .map(term::nameOf)
+                .forEach(info::addParticipants);
+        return info;
+    }
+
+    private String waitsFor(long id, Phase phase, @Nullable RunningTransaction running) {
+        return switch (phase) {
+            case OPEN ->
+                    running == null || running.statements().held() == running.statements().size()
+                            ? "its client"
+                            : awaited(running.statements().group(running.statements().held()));
+            case DECIDING -> "a majority of its controller's replicas";
+            case COMMITTING -> awaited(term.machine().missing(id).getFirst());
+            case COMMITTED, ROLLED_BACK, FORGOTTEN, UNKNOWN -> "";
+        };
+    }
+
+    private String awaited(long group) {
+        MetadataView view = term.metadata();
+        ControlGroup known = view.controlGroup(new ControlGroupId(group));
+        NodeInfo leader =
+                known == null || !known.isEstablished() ? null : view.node(known.leader());
+        return term.nameOf(group)
+                + (leader == null || !leader.isUp() ? ": no leader" : " on node " + leader.id());
+    }
+}

@@ -1,0 +1,12 @@
+package io.hadron.core.consumer;
+
+import io.hadron.core.model.ObjectId;
+
+/** Stops the head of a group before records of open transactions. */
+@FunctionalInterface
+public interface HeadLimit {
+    HeadLimit NONE = (group, head) -> Long.MAX_VALUE;
+
+    /** Returns the first offset from the head on that the group must not pass now. */
+    long of(ObjectId group, long head);
+}

@@ -1,0 +1,106 @@
+package io.hadron.core.consumer;
+
+import io.hadron.core.model.Ending;
+import io.hadron.core.model.ObjectId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Decides on acks in transactions: locks messages, and ends the locks with their transaction. */
+final class Locking {
+    private final Map<ObjectId, GroupLeader> leaders;
+
+    Locking(Map<ObjectId, GroupLeader> leaders) {
+        this.leaders = leaders;
+    }
+
+    void lock(Turn turn, ConsumerInput.LockMessages input) {
+        GroupState group = turn.state().group(input.group());
+        if (group == null) {
+            turn.reply(new ConsumerOutcome.UnknownGroup(input.group()));
+        } else {
+            turn.effect(
+                    new ConsumerEffect.SettleReply(List.of(tryLock(turn, group, input)), false));
+        }
+    }
+
+    private SettleResult tryLock(Turn turn, GroupState group, ConsumerInput.LockMessages input) {
+        DeliveryToken token = input.token();
+        OffsetRanges ranges = input.ranges();
+        Delivery delivery = group.inFlight().get(token.number());
+        if (token.term() != turn.state().term()
+                || token.epoch() != group.epoch()
+                || delivery == null
+                || !delivery.holds(ranges)) {
+            return new SettleResult(0, ranges);
+        }
+        if (!group.locks().touches(ranges)) {
+            turn.decide(
+                    new ConsumerEntry.Locked(
+                            group.id(), input.transaction(), token.number(), ranges));
+            turn.effect(
+                    new ConsumerEffect.CreditChanged(
+                            delivery.member(), token.number(), ranges.count()));
+            leader(group).active(delivery.member(), turn.nowMs());
+        } else if (!ranges.minus(LockTable.offsets(group.locks().of(input.transaction())))
+                .isEmpty()) {
+            return SettleResult.LOCKED;
+        }
+        return new SettleResult(ranges.count(), OffsetRanges.empty());
+    }
+
+    void end(Turn turn, ConsumerInput.EndLocks input) {
+        ConsumerEntry entry =
+                new ConsumerEntry.Unlocked(input.transaction(), input.ending(), turn.nowMs());
+        if (input.ending() == Ending.COMMITTED) {
+            // Logged even without locks: a deposed leader may lack them, and must not confirm.
+            turn.decide(entry);
+            turn.effect(new ConsumerEffect.CommitApplied(input.transaction()));
+            return;
+        }
+        List<Freed> freed = new ArrayList<>();
+        for (GroupState group : turn.state().groups()) {
+            for (LockTable.Lock lock : group.locks().of(input.transaction())) {
+                freed.add(
+                        new Freed(group, group.inFlight().require(lock.number()), lock.offsets()));
+            }
+        }
+        if (!freed.isEmpty()) {
+            turn.decide(entry);
+            freed.forEach(each -> rolledBack(turn, each, input.ending()));
+        }
+    }
+
+    private record Freed(GroupState group, Delivery delivery, OffsetRanges range) {}
+
+    private void rolledBack(Turn turn, Freed freed, Ending ending) {
+        GroupState group = freed.group();
+        Delivery delivery = freed.delivery();
+        GroupLeader leader = leader(group);
+        boolean connected = leader.hasMemberOf(delivery);
+        if (connected) {
+            // The client settles the messages after any rollback, which returns their credit again.
+            turn.effect(
+                    new ConsumerEffect.CreditChanged(
+                            delivery.member(), delivery.number(), -freed.range().count()));
+        }
+        if (ending != Ending.WITHDRAWN) {
+            List<AttemptRange> exhausted = new ArrayList<>();
+            group.waiting()
+                    .visit(
+                            freed.range().first(),
+                            freed.range().end(),
+                            DeadLetters.collector(group, exhausted));
+            DeadLetters.giveUpExhausted(turn, group, exhausted);
+        } else if (connected) {
+            Settler.renew(turn, leader, delivery, freed.range());
+        } else {
+            new Settler(turn, group, leader, delivery.member()).nackFor(delivery, freed.range());
+        }
+    }
+
+    private GroupLeader leader(GroupState group) {
+        return Objects.requireNonNull(leaders.get(group.id()));
+    }
+}

@@ -1,0 +1,170 @@
+package io.hadron.server.request;
+
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Payload;
+import io.hadron.control.shard.Shard;
+import io.hadron.control.transaction.TransactionCall;
+import io.hadron.control.transaction.TransactionChannel;
+import io.hadron.control.transaction.TransactionController;
+import io.hadron.core.partition.BatchInfo;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.TxBatch;
+import io.hadron.proto.wire.TxLeaseRequest;
+import io.hadron.proto.wire.TxOpenRequest;
+import io.hadron.proto.wire.TxRequest;
+import io.hadron.server.session.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the requests of transaction channels on the event loop, and hands them to their
+ * controller.
+ */
+final class TransactionRequests {
+    private final PartitionLookup lookup;
+    private final BatchChecks checks;
+    private final OldRecords oldRecords;
+
+    TransactionRequests(PartitionLookup lookup, BatchChecks checks) {
+        this.lookup = lookup;
+        this.checks = checks;
+        this.oldRecords = new OldRecords(lookup.metadata());
+    }
+
+    private static final class OpenChannel implements Channels.Channel {
+        private final Shard shard;
+
+        /** Null if the controller has refused the channel. Shard thread only. */
+        private @Nullable TransactionChannel channel;
+
+        private OpenChannel(Shard shard) {
+            this.shard = shard;
+        }
+
+        @Override
+        public void grant(Credit credit) {}
+
+        @Override
+        public void close(boolean lost, Runnable then) {
+            shard.execute(() -> {
+                if (channel != null) {
+                    channel.close();
+                }
+                then.run();
+            });
+        }
+
+        /** Runs the action on the shard, or fails and releases the request. */
+        private void use(Request request, Consumer<TransactionChannel> action) {
+            shard.executeHere(() -> {
+                if (channel != null) {
+                    action.accept(channel);
+                } else {
+                    request.session().fail(request.method(), request.correlation(), ended());
+                    request.release();
+                }
+            });
+        }
+    }
+
+    void open(Request request, Channels channels) throws RequestFailure, FrameException {
+        TransactionController controller =
+                lookup.transactions(request.header(TxOpenRequest.parser()).getGroup());
+        OpenChannel open = new OpenChannel(controller.partition().shard());
+        ClientChannel client = channels.open(request, open);
+        open.shard.execute(() -> open.channel = controller.open(client));
+    }
+
+    void lease(Request request, Channels channels) throws RequestFailure, FrameException {
+        find(channels, request.header(TxLeaseRequest.parser()).getChannel())
+                .use(request, channel -> channel.lease(Method.TX_LEASE, request.correlation()));
+    }
+
+    /** Takes over the request: it is released with its last batch. */
+    void statements(Request request, Channels channels) throws RequestFailure, FrameException {
+        TxRequest header = request.header(TxRequest.parser());
+        OpenChannel open = find(channels, header.getChannel());
+        List<TransactionCall.CheckedBatch> batches = batches(header, request.payload());
+        AtomicInteger needed = new AtomicInteger(batches.size() + 1);
+        Runnable release =
+                () -> {
+                    if (needed.decrementAndGet() == 0) {
+                        batches.forEach(batch -> batch.payload().release());
+                        request.release();
+                    }
+                };
+        TransactionCall call = new TransactionCall(request.correlation(), header, batches, release);
+        open.use(
+                request,
+                channel -> {
+                    channel.handle(call);
+                    release.run();
+                });
+    }
+
+    private static OpenChannel find(Channels channels, long id) throws RequestFailure {
+        if (channels.get(id) instanceof OpenChannel open) {
+            return open;
+        }
+        throw new RequestFailure(ended());
+    }
+
+    private static Failure ended() {
+        return Failures.of(
+                ErrorCode.UNAVAILABLE, "the channel to the transaction controller has ended");
+    }
+
+    private List<TransactionCall.CheckedBatch> batches(TxRequest header, Payload payload)
+            throws RequestFailure {
+        List<BatchInfo> checked = new ArrayList<>();
+        int at = 0;
+        for (TxBatch batch : header.getBatchesList()) {
+            if (batch.getSize() < 1 || batch.getSize() > payload.size() - at) {
+                break;
+            }
+            checked.add(check(header.getId(), batch, payload.slice(at, batch.getSize())));
+            at += batch.getSize();
+        }
+        if (at != payload.size() || checked.size() != header.getBatchesCount()) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_REQUEST,
+                    "the sizes of the batches do not add up to the payload");
+        }
+        // The tail of a log keeps a batch for long, and counts only its own bytes.
+        List<TransactionCall.CheckedBatch> batches = new ArrayList<>(checked.size());
+        at = 0;
+        for (int i = 0; i < checked.size(); i++) {
+            int size = header.getBatches(i).getSize();
+            batches.add(
+                    new TransactionCall.CheckedBatch(checked.get(i), payload.extract(at, size)));
+            at += size;
+        }
+        return batches;
+    }
+
+    private BatchInfo check(long id, TxBatch batch, Payload bytes) throws RequestFailure {
+        PartitionLookup.Known target = lookup.known(batch.getGroup());
+        PartitionLookup.requireWritable(target.place());
+        if (batch.getPartitions() != 0 && batch.getPartitions() != target.spec().partitions()) {
+            throw new RequestFailure(
+                    ErrorCode.PARTITIONS_CHANGED,
+                    "the number of partitions of " + target.place().name() + " has changed");
+        }
+        BatchInfo info = checks.check(bytes.bytes(), target.maxRecordBytes());
+        if (!info.isIntent() || info.producerId() != id) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_BATCH,
+                    "a batch must be transactional, with its transaction as the producer id");
+        }
+        oldRecords.check(target.place(), info.maxTimestampMs(), true);
+        return info;
+    }
+}

@@ -1,0 +1,90 @@
+package io.hadron.control.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
+import io.hadron.proto.batch.ProducerStamp;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class SentBatchesTest {
+    private static final int RECORDS = 200;
+    private final SentBatches sent = new SentBatches();
+
+    private static StoredBatch batch(long base, Compression compression) {
+        BatchBuilder builder =
+                new BatchBuilder(new BatchCodec()).begin(ByteBuffer.allocate(1 << 20));
+        for (long offset = base; offset < base + RECORDS; offset++) {
+            assertThat(builder.tryAppend(offset, null, value(offset), List.of())).isTrue();
+        }
+        ByteBuffer bytes = builder.build(ProducerStamp.NONE, compression).putLong(0, base);
+        return new StoredBatch(base, base + RECORDS - 1, false, 0, new HeapPayload(bytes));
+    }
+
+    private static byte[] value(long offset) {
+        byte[] noise = new byte[200];
+        new Random(offset).nextBytes(noise);
+        return Arrays.copyOf(noise, 1_000);
+    }
+
+    private List<Long> push(long from, long to, StoredBatch... batches) {
+        List<Long> offsets = new ArrayList<>();
+        BatchReader reader = new BatchReader(new BatchCodec(), 1 << 20);
+        for (Payload payload : sent.next(List.of(batches), from, to)) {
+            BatchView view = BatchView.of(payload.bytes(), 0);
+            assertThat(view.hasValidCrc()).isTrue();
+            reader.open(view);
+            while (reader.next()) {
+                long offset = reader.record().offset();
+                assertThat(reader.record().value()).isEqualTo(ByteBuffer.wrap(value(offset)));
+                assertThat(reader.record().timestamp()).isEqualTo(offset);
+                offsets.add(offset);
+            }
+        }
+        return offsets;
+    }
+
+    @BeforeEach
+    void firstPush() {
+        assertThat(push(198, 200, batch(0, Compression.NONE))).hasSize(RECORDS);
+    }
+
+    @Test
+    void aLoneConsumerGetsEachBatchOnce() {
+        StoredBatch batch = batch(200, Compression.NONE);
+        assertThat(push(200, 202, batch)).hasSize(RECORDS);
+        assertThat(push(202, 204, batch)).isEmpty();
+    }
+
+    @Test
+    void oneOfManyConsumersGetsOnlyItsRecords() {
+        StoredBatch batch = batch(200, Compression.NONE);
+        assertThat(push(300, 302, batch)).containsExactly(300L, 301L);
+        assertThat(sent.isKept(batch)).isFalse();
+        assertThat(push(399, 401, batch, batch(400, Compression.NONE))).containsExactly(399L, 400L);
+    }
+
+    @Test
+    void aCompressedBatchStaysWhole() {
+        assertThat(push(300, 302, batch(200, Compression.LZ4))).hasSize(RECORDS);
+    }
+
+    @Test
+    void aDamagedBatchKeepsItsChecksum() {
+        StoredBatch batch = batch(200, Compression.NONE);
+        batch.payload().bytes().putLong(101_500, -1);
+        assertThat(sent.next(List.of(batch), 300, 302)).containsExactly(batch.payload());
+    }
+}

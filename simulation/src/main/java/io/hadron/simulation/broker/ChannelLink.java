@@ -1,0 +1,285 @@
+package io.hadron.simulation.broker;
+
+import com.google.protobuf.MessageLite;
+import io.hadron.control.consumer.ChannelTable;
+import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.consumer.Settlements;
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.stream.ReadChannel;
+import io.hadron.control.stream.StreamController;
+import io.hadron.control.transaction.TransactionCall;
+import io.hadron.control.transaction.TransactionChannel;
+import io.hadron.control.transaction.TransactionController;
+import io.hadron.control.transaction.TransactionDesk;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.partition.Intent;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Delivery;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.SettleRequest;
+import io.hadron.proto.wire.Settlement;
+import io.hadron.proto.wire.TxRequest;
+import io.hadron.proto.wire.TxResponse;
+import io.hadron.simulation.history.Observation;
+import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.world.CrashPoint;
+import io.hadron.simulation.world.Dice;
+import io.hadron.simulation.world.Lane;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection with one channel to one partition, for the clients of transactions. Like TCP it
+ * keeps the order or breaks.
+ */
+public final class ChannelLink extends SimSession {
+    /** Gets a response, a push or a {@link Failure}, with the batches of its payload. */
+    @FunctionalInterface
+    public interface Listener {
+        void heard(MessageLite header, List<ByteBuffer> batches);
+    }
+
+    private static final long CHANNEL = 1;
+    private static final int CREDIT = 6;
+    private static final int SILENCE_MS = 1_500;
+
+    private final Broker broker;
+    private final long group;
+    private final Dice dice;
+    private final Lane toClient;
+    private final Lane toBroker;
+    private final SimRecords records = new SimRecords();
+    private final ClientChannel channel = new ClientChannel(this, CHANNEL, () -> {});
+    private final Map<Long, Listener> listeners = new HashMap<>();
+    private long lastCall = CHANNEL;
+    private long heardMs;
+    private boolean broken;
+
+    // The remaining fields belong to the broker's side.
+    private Runnable onLoss = () -> {};
+    private BiConsumer<Long, Settlement> settler = (_, _) -> {};
+    private Consumer<MessageLite> onPush = _ -> {};
+    private @Nullable TransactionChannel transactions;
+
+    public ChannelLink(Broker broker, long group, Dice dice, Listener ofChannel) {
+        this.broker = broker;
+        this.group = group;
+        this.dice = dice;
+        this.toClient = broker.network().lane();
+        this.toBroker = broker.network().lane();
+        this.heardMs = broker.life().now();
+        listeners.put(CHANNEL, ofChannel);
+    }
+
+    /** Whether the client still trusts the connection. It closes a silent one. */
+    public boolean isUsable() {
+        if (broker.life().isOver() || broker.life().now() - heardMs > SILENCE_MS) {
+            cut();
+        }
+        return !broken;
+    }
+
+    public void cut() {
+        if (!broken) {
+            broken = true;
+            arrive(() -> onLoss.run());
+        }
+    }
+
+    private void arrive(Runnable action) {
+        toBroker.send(() -> broker.life().run(() -> broker.inTurn(action)));
+    }
+
+    private void call(Runnable action) {
+        if (broker.network().breaksConnection(dice)) {
+            cut();
+        } else if (!broken) {
+            arrive(action);
+        }
+    }
+
+    private long expect(Listener listener) {
+        listeners.put(++lastCall, listener);
+        return lastCall;
+    }
+
+    private void refuse() {
+        fail(Method.CLOSE, CHANNEL, Failure.getDefaultInstance());
+    }
+
+    /** Reads from the offset, or from the low mark if that is higher. */
+    public void read(long from) {
+        call(() -> {
+            StreamController partition = broker.partitions().partition(group);
+            if (partition == null || !partition.isServing()) {
+                refuse();
+                return;
+            }
+            ReadChannel reader =
+                    new ReadChannel(
+                            partition,
+                            channel,
+                            Math.max(from, partition.log().lowMark()),
+                            Integer.MAX_VALUE);
+            onLoss = reader::close;
+            reader.start();
+        });
+    }
+
+    /**
+     * Joins a consumer group. For a group that must wait, pushes that pass an undecided record are
+     * recorded.
+     */
+    public void subscribe(ObjectId consumerGroup, boolean mustWait) {
+        call(() -> {
+            ConsumerController consumers = broker.partitions().consumersOf(group);
+            if (consumers == null || !consumers.isLeading()) {
+                refuse();
+                return;
+            }
+            long member =
+                    consumers
+                            .channels()
+                            .open(
+                                    channel,
+                                    consumerGroup,
+                                    new ChannelTable.Joining("member", CREDIT, true));
+            onLoss = () -> consumers.channels().close(member, true);
+            settler =
+                    (number, settlement) ->
+                            new Settlements(consumers, TrafficObserver.NONE)
+                                    .settle(
+                                            this,
+                                            number,
+                                            member,
+                                            SettleRequest.newBuilder()
+                                                    .addSettlements(settlement)
+                                                    .build());
+            if (mustWait) {
+                onPush = header -> recordOvertaking(consumers.partition(), (Delivery) header);
+            }
+        });
+    }
+
+    private void recordOvertaking(StreamController partition, Delivery push) {
+        Intent first = partition.intents().undecidedFrom(0);
+        if (first != null && first.from() < push.getRangesList().getLast().getFirst()) {
+            broker.history()
+                    .add(
+                            new Observation.Overtaken(
+                                    "waiting", TransactionIds.text(first.transaction())));
+        }
+    }
+
+    public void settle(Settlement settlement) {
+        long number = ++lastCall;
+        call(() -> settler.accept(number, settlement));
+    }
+
+    public void openTransactions() {
+        call(() -> {
+            TransactionController controller = broker.partitions().transactions(group);
+            TransactionChannel opened = controller == null ? null : controller.open(channel);
+            transactions = opened;
+            if (opened == null) {
+                refuse();
+            } else {
+                onLoss = opened::close;
+            }
+        });
+    }
+
+    /** Sends a request of a transaction, with the values of each of its batches. */
+    public void transact(TxRequest header, List<List<String>> values, Listener answer) {
+        boolean moves =
+                broker.bug() == PlantedBug.TOLD_OFFSET_MOVES
+                        && header.getThen() == TxRequest.Then.TELL
+                        && !values.isEmpty();
+        long number =
+                expect((heard, none) ->
+                        answer.heard(
+                                moves && heard instanceof TxResponse told
+                                        ? told.toBuilder()
+                                                .setBaseOffsets(0, told.getBaseOffsets(0) + 1)
+                                                .build()
+                                        : heard,
+                                none));
+        call(() -> {
+            List<TransactionCall.CheckedBatch> batches =
+                    values.stream().map(each -> batch(header.getId(), each)).toList();
+            int[] released = {0};
+            Runnable release =
+                    () -> {
+                        if (++released[0] >= batches.size()) {
+                            batches.forEach(batch -> batch.payload().release());
+                        }
+                    };
+            Objects.requireNonNull(transactions)
+                    .handle(new TransactionCall(number, header, batches, release));
+        });
+    }
+
+    private TransactionCall.CheckedBatch batch(long id, List<String> values) {
+        long now = broker.life().clockMs();
+        Payload payload = broker.buffers().own(records.intent(values, id, now));
+        return new TransactionCall.CheckedBatch(
+                BatchInfo.intent(values.size(), payload.size(), now, id), payload);
+    }
+
+    /** Asks for the final outcome of a transaction. */
+    public void askOutcome(long id, Listener answer) {
+        long number = expect(answer);
+        call(() -> {
+            TransactionDesk desk = broker.desk(group);
+            if (desk != null) {
+                desk.settle(
+                        id,
+                        "asked",
+                        info -> tell(number, info, List.of()),
+                        failure -> tell(number, failure, List.of()));
+            }
+        });
+    }
+
+    @Override
+    public void respond(
+            Method method, long correlation, MessageLite header, List<Payload> payload) {
+        if (method == Method.TX) {
+            broker.life().pass(CrashPoint.BEFORE_TRANSACTION_ANSWER);
+        }
+        tell(correlation, header, payload);
+    }
+
+    @Override
+    public void push(long id, MessageLite header, List<Payload> payload) {
+        onPush.accept(header);
+        tell(id, header, payload);
+    }
+
+    @Override
+    public void fail(Method method, long correlation, Failure failure) {
+        tell(correlation, failure, List.of());
+    }
+
+    private void tell(long number, MessageLite header, List<Payload> payload) {
+        List<ByteBuffer> batches = copies(payload);
+        toClient.send(() -> {
+            heardMs = broker.life().now();
+            if (number == CHANNEL && header instanceof Failure) {
+                cut();
+            } else if (!broken && listeners.containsKey(number)) {
+                listeners.get(number).heard(header, batches);
+            }
+        });
+    }
+}

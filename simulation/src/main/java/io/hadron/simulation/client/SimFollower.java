@@ -1,0 +1,68 @@
+package io.hadron.simulation.client;
+
+import com.google.protobuf.MessageLite;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.wire.ReadOpened;
+import io.hadron.simulation.broker.ChannelLink;
+import io.hadron.simulation.broker.SimRecords;
+import io.hadron.simulation.history.Observation.Written;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a partition without a group, through changes of its leader, and reports the records of
+ * transactions.
+ */
+public final class SimFollower {
+    private final Surroundings around;
+    private final long partition;
+    private final Consumer<Written> shown;
+    private final SimRecords records = new SimRecords();
+    private @Nullable ChannelLink link;
+    private long next;
+
+    public SimFollower(Surroundings around, long partition, Consumer<Written> shown) {
+        this.around = around;
+        this.partition = partition;
+        this.shown = shown;
+        around.after(1, this::stay);
+    }
+
+    static Written written(long partition, SimRecords.Fetched record) {
+        return new Written(Long.toString(partition), record.value(), record.offset());
+    }
+
+    private void stay() {
+        around.after(around.dice().between(30, 150), this::stay);
+        if (link == null || !link.isUsable()) {
+            link = around.connect(partition, this::heard);
+            if (link != null) {
+                link.read(next);
+            }
+        }
+    }
+
+    private void heard(MessageLite header, List<ByteBuffer> batches) {
+        if (header instanceof ReadOpened opened) {
+            next = opened.getOffset();
+        }
+        for (ByteBuffer batch : batches) {
+            for (SimRecords.Fetched record : records.decode(batch)) {
+                if (record.headers().isEmpty()) { // dead letters have headers
+                    shown.accept(written(partition, record));
+                }
+            }
+            next = BatchView.of(batch, 0).nextOffset();
+        }
+    }
+
+    public long partition() {
+        return partition;
+    }
+
+    public long position() {
+        return next;
+    }
+}
