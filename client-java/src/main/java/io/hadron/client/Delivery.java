@@ -74,4 +74,12 @@ public interface Delivery extends Message {
      * @throws IllegalArgumentException if the duration is out of range
      */
     void extend(Duration more);
+
+    /**
+     * Begins a transaction in which this message is acknowledged; see {@link
+     * Transaction#ack(Delivery)}.
+     */
+    default Transaction begin() {
+        throw new UnsupportedOperationException("this delivery has no transactions");
+    }
 }

@@ -26,4 +26,9 @@ public interface DeliveryBatch extends Iterable<Delivery> {
      *     HadronException}
      */
     CompletableFuture<Void> ackAllAsync();
+
+    /** Begins a transaction in which all unsettled messages of this batch are acknowledged. */
+    default Transaction begin() {
+        throw new UnsupportedOperationException("this batch has no transactions");
+    }
 }

@@ -2,6 +2,9 @@ package io.hadron.client;
 
 import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.ClientRuntime;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * A client of a Hadron cluster and the entry point of this API. Create one client per process and
@@ -70,6 +73,60 @@ public interface HadronClient extends AutoCloseable {
      * @param stream {@code namespace/name}, or {@code name} in the namespace {@code default}
      */
     ReaderBuilder reader(String stream);
+
+    /** Begins a transaction with a time limit of 60 seconds. */
+    default Transaction begin() {
+        return begin(Transaction.DEFAULT_TIMEOUT);
+    }
+
+    /**
+     * Begins a transaction. Only the first call of a client waits for the cluster.
+     *
+     * @param timeout 1 ms to 15 minutes; the broker rolls back a transaction that is open for
+     *     longer
+     * @throws HadronException.Invalid if the timeout is out of range, or the cluster's feature
+     *     level has no transactions
+     */
+    default Transaction begin(Duration timeout) {
+        throw new UnsupportedOperationException("this client has no transactions");
+    }
+
+    /** As {@link #inTransaction(Duration, TransactionBlock)}, within 60 seconds. */
+    default Committed inTransaction(TransactionBlock block) {
+        return inTransaction(Transaction.DEFAULT_TIMEOUT, block);
+    }
+
+    /**
+     * Runs the block in a transaction and commits it. After a rollback with a temporary cause, such
+     * as a new leader, it runs the block again, with back-off, until the time is over.
+     *
+     * @throws HadronException as {@link Transaction#commit()}. An exception of the block passes
+     *     through
+     */
+    default Committed inTransaction(Duration timeout, TransactionBlock block) {
+        throw new UnsupportedOperationException("this client has no transactions");
+    }
+
+    /** Runs {@link #inTransaction(TransactionBlock)} on a thread of the executor. */
+    default CompletableFuture<Committed> inTransactionAsync(
+            TransactionBlock block, Executor executor) {
+        return CompletableFuture.supplyAsync(() -> inTransaction(block), executor);
+    }
+
+    /**
+     * Returns the outcome of a transaction of any process. An open transaction is rolled back, so
+     * the answer is final.
+     *
+     * @throws HadronException.NotFound if the cluster has never given out the id
+     */
+    default TransactionOutcome outcomeOf(String id) {
+        throw new UnsupportedOperationException("this client has no transactions");
+    }
+
+    /** As {@link #outcomeOf}, without waiting. */
+    default CompletableFuture<TransactionOutcome> outcomeOfAsync(String id) {
+        throw new UnsupportedOperationException("this client has no transactions");
+    }
 
     /** Returns the administration API: schema, consumer groups and cluster state. */
     Admin admin();

@@ -50,7 +50,12 @@ public abstract sealed class HadronException extends RuntimeException {
     /** Creates the exception whose type matches the fault's code, with a cause. */
     public static HadronException of(Fault fault, @Nullable Throwable cause) {
         return switch (fault.code()) {
-            case UNKNOWN_STREAM, UNKNOWN_GROUP, UNKNOWN_NAMESPACE, UNKNOWN_OBJECT, GROUP_DELETED ->
+            case UNKNOWN_STREAM,
+                    UNKNOWN_GROUP,
+                    UNKNOWN_NAMESPACE,
+                    UNKNOWN_OBJECT,
+                    UNKNOWN_TRANSACTION,
+                    GROUP_DELETED ->
                     new NotFound(fault, cause);
             case INVALID_DDL -> new InvalidDdl(fault, cause);
             case INVALID_NAME,
@@ -64,9 +69,18 @@ public abstract sealed class HadronException extends RuntimeException {
                     UNSUPPORTED_CODEC,
                     DECOMPRESSION_LIMIT,
                     TOO_MANY_CHANNELS,
+                    TRANSACTION_ENDED,
+                    TRANSACTION_TOO_LARGE,
                     GROUP_FULL ->
                     new Invalid(fault, cause);
-            case DATA_LOSS_NOT_ALLOWED, REVISION_CONFLICT, IN_USE, STALE_PRODUCER ->
+            case DATA_LOSS_NOT_ALLOWED,
+                    REVISION_CONFLICT,
+                    IN_USE,
+                    ROLLED_BACK,
+                    TRANSACTION_EXPIRED,
+                    TRANSACTION_ABORTED,
+                    MESSAGE_LOCKED,
+                    STALE_PRODUCER ->
                     new Conflict(fault, cause);
             case OFFSET_OUT_OF_RANGE -> new OutOfRange(fault, cause);
             case STALE_DELIVERY, UNKNOWN_CHANNEL -> new StaleDelivery(fault, cause);
@@ -87,6 +101,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     CONTROLLER_UNAVAILABLE,
                     STORAGE_FULL,
                     PARTITIONS_CHANGED,
+                    TOO_MANY_TRANSACTIONS,
                     BACKPRESSURE ->
                     new Unavailable(fault, cause);
             case OK,

@@ -1,5 +1,7 @@
 package io.hadron.client;
 
+import java.util.function.ObjIntConsumer;
+
 /** Builds a {@link Reader}. Not thread-safe. */
 public interface ReaderBuilder {
     /** Sets where reading starts. Default: the first record. */
@@ -17,6 +19,17 @@ public interface ReaderBuilder {
      * @throws IllegalArgumentException if the value is too small
      */
     ReaderBuilder bufferBytes(int bytes);
+
+    /**
+     * Leaves out the records of open transactions for good, even if they commit later. Default: the
+     * reader waits at such a record for the outcome.
+     *
+     * @param skipped gets the id of a transaction and a number of its records, on a thread of the
+     *     client
+     */
+    default ReaderBuilder skipUndecided(ObjIntConsumer<String> skipped) {
+        throw new UnsupportedOperationException("this reader cannot skip undecided records");
+    }
 
     /**
      * Opens the reader.

@@ -204,4 +204,27 @@ public interface Admin {
      * @param limit largest number of entries, at least 1
      */
     List<AuditEntry> audit(int limit);
+
+    /** Lists the unfinished transactions. */
+    default TransactionList transactions() {
+        throw new UnsupportedOperationException("this Admin knows no transactions");
+    }
+
+    /**
+     * Describes a transaction without ending it.
+     *
+     * @throws HadronException.NotFound if the cluster has never given out the id
+     */
+    default TransactionInfo transaction(String id) {
+        throw new UnsupportedOperationException("this Admin knows no transactions");
+    }
+
+    /**
+     * Rolls back an open transaction. The call may be repeated.
+     *
+     * @throws HadronException.Invalid with the code {@code TRANSACTION_ENDED}, if it is committed
+     */
+    default TransactionInfo abortTransaction(String id) {
+        throw new UnsupportedOperationException("this Admin knows no transactions");
+    }
 }

@@ -108,8 +108,27 @@ public record GroupInfo(
      * @param inFlight delivered to a consumer
      * @param waiting waiting for their redelivery
      * @param deadLettering given up, but not yet copied to the dead-letter stream
+     * @param undecided unfinished messages of open transactions, also ahead of the head
+     * @param locked messages whose ack is part of an open transaction
+     * @param transactions the ids of up to five transactions that these messages wait for
      */
-    public record Counts(long outstanding, long inFlight, long waiting, long deadLettering) {}
+    public record Counts(
+            long outstanding,
+            long inFlight,
+            long waiting,
+            long deadLettering,
+            long undecided,
+            long locked,
+            List<String> transactions) {
+        public Counts {
+            transactions = List.copyOf(transactions);
+        }
+
+        /** Counts without transactions. */
+        public Counts(long outstanding, long inFlight, long waiting, long deadLettering) {
+            this(outstanding, inFlight, waiting, deadLettering, 0, 0, List.of());
+        }
+    }
 
     /**
      * Numbers of messages by result.

@@ -1,6 +1,7 @@
 package io.hadron.client.internal;
 
 import io.hadron.client.ClientOptions;
+import io.hadron.client.Committed;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
@@ -8,6 +9,9 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.SubscriptionBuilder;
+import io.hadron.client.Transaction;
+import io.hadron.client.TransactionBlock;
+import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.cluster.Calls;
@@ -20,8 +24,11 @@ import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Transport;
 import io.hadron.client.internal.publish.PublisherOpening;
 import io.hadron.client.internal.publish.StreamPublisher;
+import io.hadron.client.internal.transaction.TransactionQueries;
+import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.ErrorCode;
 import io.netty.channel.EventLoopGroup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -42,6 +49,10 @@ public final class ClientRuntime implements HadronClient {
 
     private final EventLoopGroup loops;
     private final List<Lane> lanes;
+
+    /** One for each lane. */
+    private final List<Transactions> transactions;
+
     private final AtomicInteger nextLane = new AtomicInteger();
     private final Set<AutoCloseable> open = Collections.synchronizedSet(new LinkedHashSet<>());
     private volatile boolean closed;
@@ -49,6 +60,7 @@ public final class ClientRuntime implements HadronClient {
     private ClientRuntime(EventLoopGroup loops, List<Lane> lanes) {
         this.loops = loops;
         this.lanes = lanes;
+        this.transactions = lanes.stream().map(Transactions::new).toList();
     }
 
     public static HadronClient connect(ClientOptions options) {
@@ -100,7 +112,10 @@ public final class ClientRuntime implements HadronClient {
     @Override
     public SubscriptionBuilder subscription(String stream) {
         return new SubscriptionRequest(
-                lane(), StreamName.parse(stream), AdminCalls::new, this::register);
+                transactions.get(lanes.indexOf(lane())),
+                StreamName.parse(stream),
+                AdminCalls::new,
+                this::register);
     }
 
     @Override
@@ -111,6 +126,32 @@ public final class ClientRuntime implements HadronClient {
     @Override
     public Admin admin() {
         return new AdminCalls(lane());
+    }
+
+    /** Works while the client closes, because handlers that are still running may commit. */
+    private Transactions transactions() {
+        return transactions.get(Math.floorMod(nextLane.getAndIncrement(), lanes.size()));
+    }
+
+    @Override
+    public Transaction begin(Duration timeout) {
+        return transactions().begin(timeout);
+    }
+
+    @Override
+    public Committed inTransaction(Duration timeout, TransactionBlock block) {
+        return transactions().repeat(timeout, block);
+    }
+
+    @Override
+    public TransactionOutcome outcomeOf(String id) {
+        lane().refuseOnClientThread("outcomeOf(id)");
+        return Calls.await(outcomeOfAsync(id));
+    }
+
+    @Override
+    public CompletableFuture<TransactionOutcome> outcomeOfAsync(String id) {
+        return new TransactionQueries(lane()).outcomeOf(id);
     }
 
     private void register(AutoCloseable part, boolean opened) {
@@ -136,6 +177,9 @@ public final class ClientRuntime implements HadronClient {
     }
 
     private void closeAll() {
+        // A commit needs the consumers whose messages it acks.
+        transactions.forEach(Transactions::awaitCommits);
+
         List<AutoCloseable> parts;
         synchronized (open) {
             parts = new ArrayList<>(open);
@@ -153,7 +197,10 @@ public final class ClientRuntime implements HadronClient {
             }
         }
         List<CompletableFuture<Void>> closing = new ArrayList<>();
-        for (Lane lane : lanes) {
+        for (Transactions each : transactions) {
+            each.awaitCommits();
+            Lane lane = each.lane();
+            lane.loop().execute(each::close);
             closing.add(CompletableFuture.runAsync(lane::close, lane.loop()));
         }
         Calls.await(CompletableFuture.allOf(closing.toArray(new CompletableFuture<?>[0])));

@@ -53,6 +53,9 @@ class UpgradeTest {
             try (HadronClient client = cluster.connect()) {
                 assertThat(client.admin().status().featureLevel()).isEqualTo(1);
                 assertThat(client.admin().status().possibleLevel()).isEqualTo(1);
+                assertThatThrownBy(client::begin)
+                        .isInstanceOf(HadronException.Invalid.class)
+                        .hasMessageContaining("hadron cluster upgrade");
                 assertThatThrownBy(() -> client.admin().upgrade(false))
                         .isInstanceOf(HadronException.Conflict.class)
                         .hasMessageContaining("not known to node " + older + " (build older");

@@ -21,10 +21,13 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.admin.Recovery;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.client.admin.TransactionInfo;
+import io.hadron.client.admin.TransactionList;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Starts;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.transaction.TransactionQueries;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.AuditRequest;
@@ -386,6 +389,21 @@ public final class AdminCalls implements Admin {
         return call(Method.AUDIT, request, AuditResponse.parser()).getEntriesList().stream()
                 .map(StatusFromWire::audit)
                 .toList();
+    }
+
+    @Override
+    public TransactionList transactions() {
+        return await(new TransactionQueries(lane)::list);
+    }
+
+    @Override
+    public TransactionInfo transaction(String id) {
+        return await(() -> new TransactionQueries(lane).describe(id));
+    }
+
+    @Override
+    public TransactionInfo abortTransaction(String id) {
+        return await(() -> new TransactionQueries(lane).abort(id));
     }
 
     private <M extends MessageLite> M call(Method method, MessageLite request, Parser<M> parser) {

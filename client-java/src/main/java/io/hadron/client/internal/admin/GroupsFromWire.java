@@ -1,6 +1,7 @@
 package io.hadron.client.internal.admin;
 
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.MemberInfo;
 import java.util.List;
@@ -28,7 +29,13 @@ final class GroupsFromWire {
                 new GroupInfo.Offsets(
                         p.getHead(), p.getCommittedEnd(), p.getLowMark(), p.getOldestOutstanding()),
                 new GroupInfo.Counts(
-                        p.getOutstanding(), p.getInFlight(), p.getWaiting(), p.getDeadLettering()),
+                        p.getOutstanding(),
+                        p.getInFlight(),
+                        p.getWaiting(),
+                        p.getDeadLettering(),
+                        p.getUndecided(),
+                        p.getLocked(),
+                        p.getTransactionsList().stream().map(TransactionIds::text).toList()),
                 new GroupInfo.Totals(
                         p.getAcked(),
                         p.getRedelivered(),

@@ -16,7 +16,7 @@ public final class Backoff {
         this(random, LONGEST_MS);
     }
 
-    Backoff(SplittableRandom random, long longestMs) {
+    public Backoff(SplittableRandom random, long longestMs) {
         this.random = random;
         this.longestMs = longestMs;
     }

@@ -103,7 +103,7 @@ public final class Lane {
         return new Backoff(random.split());
     }
 
-    Backoff backoff(long longestMs) {
+    public Backoff backoff(long longestMs) {
         return new Backoff(random.split(), longestMs);
     }
 
@@ -305,7 +305,13 @@ public final class Lane {
      */
     public <T> CompletableFuture<T> retrying(
             String what, Duration time, Supplier<CompletableFuture<T>> action) {
-        Retry<T> retry = new Retry<>(this, what, time, action);
+        return retrying(what, time, backoff(), action);
+    }
+
+    /** As {@link #retrying(String, Duration, Supplier)}, with the given pauses. */
+    public <T> CompletableFuture<T> retrying(
+            String what, Duration time, Backoff backoff, Supplier<CompletableFuture<T>> action) {
+        Retry<T> retry = new Retry<>(this, what, time, backoff, action);
         retry.run();
         return retry.result();
     }

@@ -29,12 +29,17 @@ final class Retry<T> {
     private @Nullable HadronException lastError;
     private boolean mayHaveTakenEffect;
 
-    Retry(Lane lane, String what, Duration time, Supplier<CompletableFuture<T>> action) {
+    Retry(
+            Lane lane,
+            String what,
+            Duration time,
+            Backoff backoff,
+            Supplier<CompletableFuture<T>> action) {
         this.lane = lane;
         this.what = what;
         this.time = time;
         this.action = action;
-        this.backoff = lane.backoff();
+        this.backoff = backoff;
         this.wait = new Wait(lane.notices(), what);
         wait.begin();
         lane.later(SILENCE_MS, this::sayIfSilent);

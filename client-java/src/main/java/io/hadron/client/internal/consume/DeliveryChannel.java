@@ -9,6 +9,7 @@ import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
+import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.SubscribeRequest;
@@ -53,6 +54,10 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
 
     Reports reports() {
         return owner.reports();
+    }
+
+    Transactions transactions() {
+        return owner.transactions();
     }
 
     private Lane lane() {
@@ -124,7 +129,7 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
                     @Override
                     public void replied(Frame frame) throws FrameException {
                         Subscribed answer = frame.header(Subscribed.parser());
-                        next.reportsTakes(answer.getKnowsTakes());
+                        next.subscribed(route.group(), answer);
                         subscribed(next);
                     }
 

@@ -7,12 +7,15 @@ import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
+import io.hadron.client.internal.transaction.HeldMessage;
+import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.SettleResponse;
+import io.hadron.proto.wire.Subscribed;
 import io.hadron.proto.wire.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class DeliverySession implements ChannelHandler {
     private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int MAX_REQUESTS = 8;
+
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(60);
 
     private final DeliveryChannel owner;
@@ -46,12 +50,15 @@ final class DeliverySession implements ChannelHandler {
     private final List<Runnable> settledActions = new ArrayList<>(0);
 
     private long channel;
+    private volatile long partitionGroup;
+    private volatile long consumerGroup;
     private @Nullable HeldBatch last;
     private volatile boolean open = true;
     private volatile long epoch;
     private volatile boolean reportsTakes;
     private final Activity activity = new Activity();
     private final TakeReports takeReports;
+    private final LockedSettlements locked;
     private int requests;
     private long lastSendNanos = System.nanoTime() - GAP_NANOS;
 
@@ -60,6 +67,10 @@ final class DeliverySession implements ChannelHandler {
         this.connection = connection;
         this.credit = credit;
         this.takeReports = new TakeReports(connection, queue);
+        this.locked =
+                new LockedSettlements(
+                        connection.loop(),
+                        settling -> afterAdd(queue.add(settling), settling.count(), 0));
     }
 
     void channel(long id) {
@@ -67,9 +78,33 @@ final class DeliverySession implements ChannelHandler {
         takeReports.channel(id);
     }
 
-    /** Sets whether the node counts delivery attempts by {@link #take} reports. */
-    void reportsTakes(boolean known) {
-        reportsTakes = known;
+    void subscribed(long group, Subscribed answer) {
+        partitionGroup = group;
+        consumerGroup = answer.getConsumerGroupId();
+        reportsTakes = answer.getKnowsTakes();
+    }
+
+    HeldMessage.HandOut originOf(Push push) {
+        return new HeldMessage.HandOut(
+                connection.welcome().getNodeId(),
+                partitionGroup,
+                consumerGroup,
+                push.term(),
+                push.epoch(),
+                push.delivery());
+    }
+
+    Transactions transactions() {
+        return owner.transactions();
+    }
+
+    /**
+     * Counts a message that a transaction takes (1) or gives back (-1). It needs no room in
+     * between.
+     */
+    void enlisted(int change) {
+        owner.inbox().settled(change);
+        int unused = inHand.addAndGet(-change);
     }
 
     /** Any thread. */
@@ -297,6 +332,11 @@ final class DeliverySession implements ChannelHandler {
         private void settled(int index, @Nullable HadronException error) {
             if (index < parcel.waiting().size()) {
                 Settling settling = parcel.waiting().get(index);
+                if (error != null && error.code() == ErrorCode.MESSAGE_LOCKED) {
+                    locked.add(settling);
+                    return;
+                }
+                locked.passed();
                 if (error != null) {
                     refuse(settling, error);
                 } else if (settling.waiting() != null) {
@@ -320,6 +360,7 @@ final class DeliverySession implements ChannelHandler {
 
     /** Runs the action when no settlement is waiting or unanswered. */
     void whenSettled(Runnable action) {
+        locked.flush();
         if (!open || (requests == 0 && queue.messages() == 0)) {
             action.run();
         } else {

@@ -9,6 +9,7 @@ import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Wait;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +71,10 @@ final class GroupConsumer implements Consumer {
 
     Reports reports() {
         return options.reports();
+    }
+
+    Transactions transactions() {
+        return options.transactions();
     }
 
     /**
@@ -171,7 +176,7 @@ final class GroupConsumer implements Consumer {
     }
 
     @Override
-    public @Nullable Delivery poll(Duration timeout) {
+    public @Nullable GroupDelivery poll(Duration timeout) {
         lane.refuseOnClientThread("poll(timeout)");
         try {
             return taking.one(deadline(timeout));
@@ -188,10 +193,10 @@ final class GroupConsumer implements Consumer {
         }
         lane.refuseOnClientThread("pollBatch(max, timeout)");
         try {
-            return new TakenBatch(taking.some(max, deadline(timeout)));
+            return new TakenBatch(transactions(), taking.some(max, deadline(timeout)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new TakenBatch(List.of());
+            return new TakenBatch(transactions(), List.of());
         }
     }
 

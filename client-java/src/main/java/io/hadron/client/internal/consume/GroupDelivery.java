@@ -1,7 +1,10 @@
 package io.hadron.client.internal.consume;
 
 import io.hadron.client.Delivery;
+import io.hadron.client.Transaction;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.transaction.HeldMessage;
+import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.Verdict;
 import java.time.Duration;
@@ -10,7 +13,7 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /** A message delivered to this consumer by its group. */
-final class GroupDelivery extends ReceivedMessage implements Delivery {
+final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessage {
     private static final Duration LONGEST = Duration.ofDays(49);
 
     private static final AtomicIntegerFieldUpdater<GroupDelivery> SETTLED =
@@ -19,6 +22,15 @@ final class GroupDelivery extends ReceivedMessage implements Delivery {
     private final Push push;
     private final int attempt;
     private volatile int settled;
+
+    /**
+     * Whether a transaction has reserved the message before, so that the group may still hold a
+     * lock.
+     */
+    private volatile boolean enlisted;
+
+    /** Whether a handler is running, whose outcome settles the message after a rollback. */
+    private volatile boolean handled;
 
     /** The group's answer to {@link #askPermission}, once asked. */
     private @Nullable CompletableFuture<Void> permission;
@@ -68,7 +80,12 @@ final class GroupDelivery extends ReceivedMessage implements Delivery {
 
     @Override
     public void ack() {
-        if (claim()) {
+        if (!claim()) {
+            return;
+        }
+        if (enlisted) {
+            push.session().settle(Settling.of(push, offset(), Verdict.ACK, 0, ""));
+        } else {
             push.session().ack(push, offset(), 1);
         }
     }
@@ -98,8 +115,22 @@ final class GroupDelivery extends ReceivedMessage implements Delivery {
     public void nack(Duration delay) {
         int delayMs = millis(delay);
         if (claim()) {
-            push.session().settle(Settling.of(push, offset(), Verdict.NACK, delayMs, ""));
+            sendNack(delayMs);
         }
+    }
+
+    /** After a rollback the group has often taken the message back. That is no error to report. */
+    private void sendNack(int delayMs) {
+        push.session()
+                .settle(
+                        new Settling(
+                                push,
+                                offset(),
+                                1,
+                                Verdict.NACK,
+                                delayMs,
+                                "",
+                                enlisted ? new CompletableFuture<>() : null));
     }
 
     @Override
@@ -127,5 +158,68 @@ final class GroupDelivery extends ReceivedMessage implements Delivery {
                     "the duration must be 0 to 49 days, it is " + duration);
         }
         return (int) (duration.getSeconds() * 1_000 + (duration.getNano() + 999_999) / 1_000_000);
+    }
+
+    // ------------------------------------------------------------------ transactions
+
+    @Override
+    public Transaction begin() {
+        return transactions().beginWith(transaction -> transaction.ack(this));
+    }
+
+    @Override
+    public HeldMessage.HandOut origin() {
+        return push.session().originOf(push);
+    }
+
+    @Override
+    public Transactions transactions() {
+        return push.session().transactions();
+    }
+
+    @Override
+    public boolean enlist() {
+        if (!claim()) {
+            return false;
+        }
+        enlisted = true;
+        push.session().enlisted(1);
+        return true;
+    }
+
+    @Override
+    public boolean wasEnlisted() {
+        return enlisted;
+    }
+
+    @Override
+    public void release() {
+        push.session().enlisted(-1);
+        settled = 0;
+    }
+
+    @Override
+    public void retry() {
+        if (!handled) {
+            nack();
+        }
+    }
+
+    @Override
+    public void giveUp() {
+        push.session().enlisted(-1);
+        sendNack(0);
+    }
+
+    void handlerBegins() {
+        handled = true;
+    }
+
+    /** A rollback on another thread may have come just after the handler's outcome. */
+    void handlerEnded() {
+        handled = false;
+        if (enlisted) {
+            nack();
+        }
     }
 }

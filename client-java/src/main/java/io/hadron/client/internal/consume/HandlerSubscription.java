@@ -53,9 +53,11 @@ final class HandlerSubscription implements Subscription {
         workerThreads.add(Thread.currentThread());
         try {
             while (!stopping) {
-                Delivery delivery = consumer.poll(STEP);
+                GroupDelivery delivery = consumer.poll(STEP);
                 if (delivery != null) {
+                    delivery.handlerBegins();
                     handle(delivery);
+                    delivery.handlerEnded();
                 } else {
                     // Only a handler can have interrupted this thread, and its message is settled.
                     boolean unused = Thread.interrupted();

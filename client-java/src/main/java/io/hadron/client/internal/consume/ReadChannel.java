@@ -70,6 +70,10 @@ final class ReadChannel implements LeaderSeeker.Seeking {
         return owner.inbox();
     }
 
+    void undecided(io.hadron.proto.wire.ReadPush push) {
+        owner.undecided(source.partition(), push);
+    }
+
     void start() {
         leader.seek();
     }
@@ -125,6 +129,7 @@ final class ReadChannel implements LeaderSeeker.Seeking {
                         .setGroup(route.group())
                         .setStart(Starts.wire(from))
                         .setCreditBytes(creditBytes)
+                        .setSkipUndecided(owner.skipsUndecided())
                         .build();
         ReplyHandler reply =
                 new ReplyHandler() {

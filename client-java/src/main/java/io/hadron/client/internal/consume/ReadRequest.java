@@ -11,7 +11,9 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.StreamInfo;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the settings of a reader, then opens it. */
 public final class ReadRequest implements ReaderBuilder {
@@ -23,6 +25,7 @@ public final class ReadRequest implements ReaderBuilder {
     private StartAt start = StartAt.first();
     private int[] partitions = {};
     private int bufferBytes = 8 << 20;
+    private @Nullable ObjIntConsumer<String> skipped;
 
     /**
      * Creates a request without settings.
@@ -53,6 +56,12 @@ public final class ReadRequest implements ReaderBuilder {
             throw new IllegalArgumentException("bufferBytes must be at least 64 KiB, is " + bytes);
         }
         bufferBytes = bytes;
+        return this;
+    }
+
+    @Override
+    public ReaderBuilder skipUndecided(ObjIntConsumer<String> listener) {
+        skipped = listener;
         return this;
     }
 
@@ -88,7 +97,7 @@ public final class ReadRequest implements ReaderBuilder {
         int credit = Math.max(SMALLEST_CREDIT, bufferBytes / Math.max(1, wanted.length));
         try {
             Calls.await(
-                    CompletableFuture.supplyAsync(() -> reader.open(credit), lane.loop())
+                    CompletableFuture.supplyAsync(() -> reader.open(credit, skipped), lane.loop())
                             .thenCompose(opened -> opened));
         } catch (RuntimeException e) {
             reader.close();

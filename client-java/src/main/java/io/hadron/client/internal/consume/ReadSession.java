@@ -52,6 +52,9 @@ final class ReadSession implements ChannelHandler {
     @Override
     public void pushed(Frame frame) throws FrameException {
         io.hadron.proto.wire.ReadPush header = frame.header(io.hadron.proto.wire.ReadPush.parser());
+        if (header.getTransaction() != 0) {
+            owner.undecided(header);
+        }
         List<HeldBatch> batches;
         try {
             batches = HeldBatch.in(frame.bytes(), frame.payloadStart());

@@ -5,11 +5,13 @@ import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
+import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.cluster.Wait;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.StreamInfo;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,7 @@ final class StreamReader implements Reader {
     private @Nullable HadronException lastError;
     private volatile int[] partitions;
     private final Wait wait;
+    private @Nullable ObjIntConsumer<String> skipped;
     private volatile boolean closing;
 
     /**
@@ -85,11 +89,41 @@ final class StreamReader implements Reader {
         return inbox;
     }
 
+    boolean skipsUndecided() {
+        return skipped != null;
+    }
+
+    /** Reports that a partition has met an open transaction. */
+    void undecided(int partition, io.hadron.proto.wire.ReadPush push) {
+        String id = TransactionIds.text(push.getTransaction());
+        if (skipped == null) {
+            lane.notices()
+                    .tell(
+                            "reading "
+                                    + stream
+                                    + "/"
+                                    + partition
+                                    + " waits at offset "
+                                    + push.getOffset()
+                                    + " for the open transaction "
+                                    + id
+                                    + "; see hadron tx describe "
+                                    + id);
+            return;
+        }
+        try {
+            skipped.accept(id, push.getSkipped());
+        } catch (RuntimeException e) {
+            end(Calls.errorOf(e));
+        }
+    }
+
     /**
      * Opens all partitions. Runs on the event loop; the future completes when all partitions are
      * open.
      */
-    CompletableFuture<Void> open(int creditBytes) {
+    CompletableFuture<Void> open(int creditBytes, @Nullable ObjIntConsumer<String> onSkipped) {
+        skipped = onSkipped;
         for (int i = 0; i < partitions.length; i++) {
             channels.add(new ReadChannel(this, i, partitions[i], creditBytes, start));
         }

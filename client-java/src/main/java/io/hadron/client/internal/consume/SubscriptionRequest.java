@@ -11,6 +11,7 @@ import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.client.internal.transaction.Transactions;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
     private static final int DEFAULT_IN_FLIGHT = 64;
 
     private final Lane lane;
+    private final Transactions transactions;
     private final StreamName stream;
     private final Function<Lane, Admin> admin;
     private final BiConsumer<AutoCloseable, Boolean> register;
@@ -39,11 +41,12 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
      *     (false)
      */
     public SubscriptionRequest(
-            Lane lane,
+            Transactions transactions,
             StreamName stream,
             Function<Lane, Admin> admin,
             BiConsumer<AutoCloseable, Boolean> register) {
-        this.lane = lane;
+        this.lane = transactions.lane();
+        this.transactions = transactions;
         this.stream = stream;
         this.admin = admin;
         this.register = register;
@@ -131,7 +134,8 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
                             + " the group with admin().seek");
         }
         ConsumerOptions options =
-                new ConsumerOptions(stream, name, member, maxInFlight, new Reports(listener));
+                new ConsumerOptions(
+                        stream, name, member, maxInFlight, new Reports(listener), transactions);
         GroupConsumer consumer =
                 new GroupConsumer(lane, options, closed -> register.accept(closed, false));
         register.accept(consumer, true);

@@ -2,6 +2,8 @@ package io.hadron.client.internal.consume;
 
 import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
+import io.hadron.client.Transaction;
+import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.wire.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,9 +13,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** Deliveries returned by one poll. Acks them as ranges of offsets. */
 final class TakenBatch implements DeliveryBatch {
+    private final Transactions transactions;
     private final List<GroupDelivery> deliveries;
 
-    TakenBatch(List<GroupDelivery> deliveries) {
+    TakenBatch(Transactions transactions, List<GroupDelivery> deliveries) {
+        this.transactions = transactions;
         this.deliveries = deliveries;
     }
 
@@ -68,5 +72,10 @@ final class TakenBatch implements DeliveryBatch {
             all.add(awaited.future());
         });
         return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]));
+    }
+
+    @Override
+    public Transaction begin() {
+        return transactions.beginWith(transaction -> transaction.ack(this));
     }
 }

@@ -17,6 +17,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap.PrimitiveEntry;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -102,6 +103,32 @@ public final class Connection {
         ByteBuf frame = head(FrameKind.REQUEST, method, correlation, header);
         send(correlation, method, frame, timeout, reply);
         return correlation;
+    }
+
+    /** Sends a request with a payload, which is copied. */
+    public void request(
+            Method method,
+            MessageLite header,
+            List<ByteBuffer> payload,
+            Duration timeout,
+            ReplyHandler reply) {
+        long correlation = nextCorrelation();
+        int headBytes = FrameCodec.headBytes(header);
+        int payloadBytes = 0;
+        for (ByteBuffer part : payload) {
+            payloadBytes += part.remaining();
+        }
+        ByteBuf frame = channel.alloc().directBuffer(headBytes + payloadBytes);
+        FrameCodec.write(
+                frame.nioBuffer(0, headBytes),
+                FrameKind.REQUEST,
+                method,
+                correlation,
+                header,
+                payloadBytes);
+        frame.writerIndex(headBytes);
+        payload.forEach(frame::writeBytes);
+        send(correlation, method, frame, timeout, reply);
     }
 
     /**

@@ -11,14 +11,15 @@ import io.hadron.proto.wire.StreamInfo;
  *     further checks
  * @param retentionMs age at which records are deleted; 0 = records are not deleted by age
  */
-record StreamLimits(int maxRecordBytes, int maxBatchBytes, int plainBytes, long retentionMs) {
+public record StreamLimits(
+        int maxRecordBytes, int maxBatchBytes, int plainBytes, long retentionMs) {
     private static final int OVERHEAD = 128;
 
     /**
      * Computes the limits. Zero means that the node has no limit. If the stream allows records
      * larger than the node's largest batch, each such record is sent in a batch of its own.
      */
-    static StreamLimits of(StreamInfo stream, int maxBatchBytes, int usualBatchBytes) {
+    public static StreamLimits of(StreamInfo stream, int maxBatchBytes, int usualBatchBytes) {
         int maxRecordBytes = stream.getMaxRecordBytes();
         int record = maxRecordBytes == 0 ? Integer.MAX_VALUE : maxRecordBytes;
         int batch = Math.max(maxBatchBytes, maxRecordBytes + OVERHEAD);

@@ -14,17 +14,11 @@ import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.publish.PartitionQueue.Choice;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordHeader;
-import io.hadron.proto.batch.RecordTime;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** The implementation of {@link Publisher} for the application's threads. */
 public final class StreamPublisher implements Publisher {
@@ -35,13 +29,9 @@ public final class StreamPublisher implements Publisher {
     private final SendLoop loop;
     private final BatchMemory memory;
     private final StreamLayout layout;
-    private final String source;
-    private final String idPrefix = UUID.randomUUID() + "-";
-    private final AtomicLong nextId = new AtomicLong();
+    private final RecordRules rules;
     private final Runnable onClose;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final NowAndThen expired = new NowAndThen();
-    private final NowAndThen corrected = new NowAndThen();
     private volatile int sticky;
     private volatile boolean closed;
 
@@ -55,7 +45,7 @@ public final class StreamPublisher implements Publisher {
         this.loop = loop;
         this.memory = loop.memory();
         this.layout = layout;
-        this.source = source;
+        this.rules = new RecordRules(name, source, loop.lane().notices());
         this.onClose = () -> onClose.accept(this);
     }
 
@@ -112,52 +102,15 @@ public final class StreamPublisher implements Publisher {
         byte[] value = event.value();
         int keyBytes = key == null ? 0 : key.length;
         int valueBytes = value == null ? 0 : value.length;
-        List<RecordHeader> headers = event.publishedHeaders(this::newId, source);
+        List<RecordHeader> headers = rules.headersOf(event);
         int bytes = 0;
         if (keyBytes + (long) valueBytes > layout.limits().plainBytes() || !headers.isEmpty()) {
-            bytes = checkedSize(keyBytes, valueBytes, headers);
+            bytes = rules.checkedSize(layout.limits(), keyBytes, valueBytes, headers);
         }
-        long timestamp = timeOf(event);
+        long timestamp = rules.timeOf(event, layout.limits());
         while (!offer(event, timestamp, headers, bytes, callback)) {
             // Retry: the number of partitions has changed, or there is room again.
         }
-    }
-
-    /**
-     * Returns the record's timestamp after checking it: retention deletes records by timestamp, so
-     * a wrong one would silently lose the record.
-     */
-    private long timeOf(Event event) {
-        long now = System.currentTimeMillis();
-        boolean byClock = event.timestamp() == Event.NOW;
-        long given = byClock ? now : event.timestamp();
-        long retention = layout.limits().retentionMs();
-        String problem = RecordTime.problemOf(given);
-        if (problem != null && (given >= RecordTime.EARLIEST_MS || (byClock && retention > 0))) {
-            throw refused(
-                    ErrorCode.INVALID_TIMESTAMP,
-                    byClock ? "the clock of this machine is wrong: " + problem : problem);
-        }
-        if (byClock || retention == 0 || now - given <= retention) {
-            return given;
-        }
-        long meant = problem == null ? given : RecordTime.meantBy(given, now);
-        if (meant != given && corrected.isDue(now)) {
-            tell(problem + ". The record is published as one of " + Instant.ofEpochMilli(meant));
-        }
-        if (now - meant > retention && expired.isDue(now)) {
-            tell(
-                    "a record of "
-                            + Instant.ofEpochMilli(meant)
-                            + " is older than the stream keeps records ("
-                            + Duration.ofMillis(retention)
-                            + "), so it is deleted soon after it is published");
-        }
-        return meant;
-    }
-
-    private void tell(String notice) {
-        loop.lane().notices().tell("publishing to " + name + ": " + notice);
     }
 
     /** Adds a record to a batch. Returns false if the caller must choose the partition again. */
@@ -168,7 +121,7 @@ public final class StreamPublisher implements Publisher {
             int bytes,
             ReceiptCallback callback) {
         PartitionSender[] senders = layout.senders();
-        int partition = partition(event, senders.length);
+        int partition = rules.partition(options.partitioner(), event, senders.length);
         boolean roams = partition == Partitioner.ANY;
         Choice choice =
                 roams && senders.length > 1
@@ -207,20 +160,6 @@ public final class StreamPublisher implements Publisher {
                 }
             }
         }
-    }
-
-    private int partition(Event event, int partitions) {
-        int named = event.partition();
-        int chosen =
-                named == Event.ANY_PARTITION
-                        ? options.partitioner().partition(event, partitions)
-                        : named;
-        if (chosen != Partitioner.ANY && (chosen < 0 || chosen >= partitions)) {
-            throw refused(
-                    ErrorCode.INVALID_REQUEST,
-                    "there is no partition " + chosen + "; it has " + partitions);
-        }
-        return chosen;
     }
 
     /**
@@ -264,32 +203,9 @@ public final class StreamPublisher implements Publisher {
                 ErrorCode.CANCELLED, Outcome.DEFINITE, "the publisher of " + stream + " is closed");
     }
 
-    private int checkedSize(int keyBytes, int valueBytes, List<RecordHeader> headers) {
-        long bound = BatchBuilder.singleRecordBound(keyBytes, valueBytes, headers);
-        // Nodes allow for the fixed part of the encoding on top of the limit.
-        long record = bound - BatchBuilder.singleRecordBound(0, 0, List.of());
-        if (record > layout.limits().maxRecordBytes()) {
-            throw refused(
-                    ErrorCode.RECORD_TOO_LARGE,
-                    "the record needs up to "
-                            + record
-                            + " bytes, the stream's limit is "
-                            + layout.limits().maxRecordBytes());
-        }
-        if (bound > layout.limits().maxBatchBytes()) {
-            throw refused(
-                    ErrorCode.RECORD_TOO_LARGE,
-                    "the record needs up to "
-                            + bound
-                            + " bytes; batches may have "
-                            + layout.limits().maxBatchBytes());
-        }
-        return (int) bound;
-    }
-
     private void awaitRoom(int bytes) {
         if (options.whenFull() == WhenFull.REFUSE || loop.lane().onClientThread()) {
-            throw refused(
+            throw rules.refused(
                     ErrorCode.BACKPRESSURE,
                     memory.usedBytes() + " bytes are unacknowledged, the buffer is full");
         }
@@ -302,7 +218,7 @@ public final class StreamPublisher implements Publisher {
                                 + " ms";
                 HadronException why = loop.trouble();
                 throw why == null
-                        ? refused(ErrorCode.TIMEOUT, full + "; nothing was confirmed")
+                        ? rules.refused(ErrorCode.TIMEOUT, full + "; nothing was confirmed")
                         : HadronException.of(
                                 why.fault()
                                         .withOutcome(Outcome.DEFINITE)
@@ -311,16 +227,9 @@ public final class StreamPublisher implements Publisher {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw refused(ErrorCode.CANCELLED, "interrupted while waiting for room in the buffer");
+            throw rules.refused(
+                    ErrorCode.CANCELLED, "interrupted while waiting for room in the buffer");
         }
-    }
-
-    private HadronException refused(ErrorCode code, String why) {
-        return Failures.of(code, Outcome.DEFINITE, "publishing to " + name + ": " + why);
-    }
-
-    private String newId() {
-        return idPrefix + Long.toString(nextId.getAndIncrement(), 36);
     }
 
     @Override

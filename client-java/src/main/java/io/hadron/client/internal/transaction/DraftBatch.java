@@ -1,0 +1,99 @@
+package io.hadron.client.internal.transaction;
+
+import io.hadron.client.Event;
+import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.wire.TxBatch;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a transaction for one partition that travel as one batch. Its buffer grows with
+ * them.
+ */
+final class DraftBatch {
+    static final int FULL_BYTES = 256 << 10;
+
+    /** The base offset of a committed batch whose response was lost. */
+    static final long UNKNOWN_OFFSET = -1;
+
+    private static final int GROWTH = 4;
+
+    private final TargetStreams.Target target;
+    private final int partition;
+    private final CompletableFuture<Long> baseOffset = new CompletableFuture<>();
+
+    /** Null once the batch is sent, so that a large transaction does not keep its records. */
+    private @Nullable BatchBuilder builder;
+
+    private int capacity;
+    private int bytes;
+    private boolean byKey;
+
+    DraftBatch(TargetStreams.Target target, int partition, BatchCodec codec, int capacity) {
+        this.target = target;
+        this.partition = partition;
+        this.capacity = capacity;
+        this.builder = new BatchBuilder(codec).begin(ByteBuffer.allocate(capacity));
+    }
+
+    /** Whether a record of at most this size may be added. */
+    boolean takes(TargetStreams.Target now, int bound) {
+        return bytes + bound <= Math.min(FULL_BYTES, target.limits().maxBatchBytes())
+                && now.info().getPartitionsCount() == target.info().getPartitionsCount();
+    }
+
+    /** Adds a record of at most this size, and returns its index. */
+    int add(Event event, long timestamp, List<RecordHeader> headers, int bound) {
+        BatchBuilder records = Objects.requireNonNull(builder);
+        while (!records.tryAppend(timestamp, event.key(), event.value(), headers)) {
+            capacity = Math.max(bytes + bound, Math.min(FULL_BYTES, capacity * GROWTH));
+            records.moveTo(ByteBuffer.allocate(capacity));
+        }
+        bytes = records.sizeBytes();
+        byKey |= event.key() != null && event.partition() == Event.ANY_PARTITION;
+        return records.recordCount() - 1;
+    }
+
+    ByteBuffer build(long transaction) {
+        BatchBuilder records = Objects.requireNonNull(builder);
+        builder = null;
+        return records.buildIntent(transaction);
+    }
+
+    TxBatch header() {
+        return TxBatch.newBuilder()
+                .setGroup(group())
+                .setSize(bytes)
+                .setPartitions(byKey ? target.info().getPartitionsCount() : 0)
+                .build();
+    }
+
+    long group() {
+        return target.info().getPartitions(partition).getGroup();
+    }
+
+    String leader() {
+        return target.info().getPartitions(partition).getLeader();
+    }
+
+    String stream() {
+        return target.name();
+    }
+
+    int partition() {
+        return partition;
+    }
+
+    int bytes() {
+        return bytes;
+    }
+
+    CompletableFuture<Long> baseOffset() {
+        return baseOffset;
+    }
+}
