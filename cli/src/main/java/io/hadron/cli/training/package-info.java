@@ -1,0 +1,5 @@
+/** Runs that the launcher records in the start caches. */
+@NullMarked
+package io.hadron.cli.training;
+
+import org.jspecify.annotations.NullMarked;
