@@ -23,7 +23,8 @@ final class HelpText {
                 "Streams and groups",
                 List.of("plan", "apply", "get", "describe", "delete", "wait", "lint"));
         GROUPS.put("Consuming", List.of("group", "dlq", "explain"));
-        GROUPS.put("Operations", List.of("cluster", "node", "doctor", "context", "completion"));
+        GROUPS.put(
+                "Operations", List.of("cluster", "node", "tx", "doctor", "context", "completion"));
         GROUPS.put("Development", List.of("bench", "simulate", "harness", "test"));
     }
 

@@ -23,6 +23,7 @@ import io.hadron.cli.tools.CompletionCommand;
 import io.hadron.cli.tools.ContextCommand;
 import io.hadron.cli.tools.DoctorCommand;
 import io.hadron.cli.tools.LauncherCommands;
+import io.hadron.cli.transaction.TxCommand;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,6 +49,7 @@ import picocli.CommandLine.ScopeType;
             GroupCommand.class,
             DlqCommand.class,
             ExplainCommand.class,
+            TxCommand.class,
             ClusterCommand.class,
             NodeCommand.class,
             DoctorCommand.class,

@@ -5,6 +5,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
+import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import java.time.Duration;
@@ -42,14 +43,19 @@ public final class Backlog {
      */
     public static void read(
             Session session, String stream, StartAt start, Predicate<Message> wantsMore) {
-        read(session, stream, start, session.admin().offsets(stream, start), wantsMore);
+        read(
+                session,
+                stream,
+                session.client().reader(stream).from(start),
+                session.admin().offsets(stream, start),
+                wantsMore);
     }
 
     /** Like the method above, but only for some partitions. */
     static void read(
             Session session,
             String stream,
-            StartAt start,
+            ReaderBuilder from,
             List<PartitionOffsets> offsets,
             Predicate<Message> wantsMore) {
         Map<Integer, Long> ends = new TreeMap<>();
@@ -62,8 +68,7 @@ public final class Backlog {
             return;
         }
         int[] partitions = ends.keySet().stream().mapToInt(Integer::intValue).toArray();
-        try (Reader reader =
-                session.client().reader(stream).from(start).partitions(partitions).open()) {
+        try (Reader reader = from.partitions(partitions).open()) {
             new Backlog(stream, ends, session.timeout()).read(reader, wantsMore);
         }
     }

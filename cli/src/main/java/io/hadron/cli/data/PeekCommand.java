@@ -6,11 +6,14 @@ import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
+import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,6 +57,9 @@ public final class PeekCommand extends CliCommand {
     @Option(names = "--json-values", description = "Embed JSON values instead of quoting them.")
     private boolean jsonValues;
 
+    /** The number of records that were left out, by their open transaction. */
+    private final Map<String, Integer> undecided = new ConcurrentSkipListMap<>();
+
     @Override
     protected int run(Session session) {
         if (count < 1 || (last != null && (last < 1 || last > MOST_LAST))) {
@@ -70,7 +76,7 @@ public final class PeekCommand extends CliCommand {
                 Backlog.read(
                         session,
                         name,
-                        start,
+                        reader(session, name, start, undecided),
                         offsets,
                         message -> {
                             rows.write(json.of(message));
@@ -80,7 +86,23 @@ public final class PeekCommand extends CliCommand {
                 newest(session, name, last).forEach(message -> rows.write(json.of(message)));
             }
         }
+        undecided.forEach((id, records) ->
+                session.say(
+                        "Left out "
+                                + records
+                                + (records == 1 ? " undecided record" : " undecided records")
+                                + " of the open transaction "
+                                + id
+                                + "."));
         return ExitCode.OK;
+    }
+
+    private static ReaderBuilder reader(
+            Session session, String name, StartAt start, Map<String, Integer> skipped) {
+        return session.client()
+                .reader(name)
+                .from(start)
+                .skipUndecided((id, records) -> skipped.merge(id, records, Integer::sum));
     }
 
     private List<PartitionOffsets> offsets(Session session, String name, StartAt start) {
@@ -116,21 +138,23 @@ public final class PeekCommand extends CliCommand {
      * Returns the newest records of one partition. Some offsets hold no record, so it looks further
      * back until it has found enough.
      */
-    private static List<Message> newest(
-            Session session, String name, PartitionOffsets offsets, int most) {
+    private List<Message> newest(Session session, String name, PartitionOffsets offsets, int most) {
         List<Message> found = List.of();
         long first = offsets.committedEnd();
+        Map<String, Integer> skipped = Map.of();
         for (long span = most; found.size() < most && first > offsets.lowMark(); span *= 2) {
             first = Math.max(offsets.lowMark(), offsets.committedEnd() - span);
             List<Message> there = new ArrayList<>();
+            skipped = new ConcurrentSkipListMap<>();
             Backlog.read(
                     session,
                     name,
-                    StartAt.offset(first),
+                    reader(session, name, StartAt.offset(first), skipped),
                     List.of(offsets(offsets, first)),
                     there::add);
             found = there;
         }
+        skipped.forEach((id, records) -> undecided.merge(id, records, Integer::sum));
         return found.subList(Math.max(0, found.size() - most), found.size());
     }
 

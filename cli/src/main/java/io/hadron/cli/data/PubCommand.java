@@ -78,6 +78,13 @@ public final class PubCommand extends CliCommand {
             description = "Print a summary instead of receipts.")
     private boolean quiet;
 
+    @Option(
+            names = "--atomic",
+            description =
+                    "Publish all records in one transaction: all appear, or none."
+                            + " --timeout limits it (default: 60s).")
+    private boolean atomic;
+
     private boolean firstLine = true;
 
     @Override
@@ -89,20 +96,28 @@ public final class PubCommand extends CliCommand {
             throw CommandFailure.usage(
                     "compression " + compression + " can only be read", "use none, lz4 or zstd");
         }
+        if (atomic && (acks != Acks.MAJORITY || compression != Compression.NONE)) {
+            throw CommandFailure.usage(
+                    "a transaction is uncompressed, and confirmed by a majority",
+                    "with --atomic, leave out --acks and --compression");
+        }
         List<RecordHeader> all = headers.stream().map(PubCommand::header).toList();
         String name = session.stream(stream);
         Input input = values.isEmpty() ? Input.open(session, file) : null;
         try (input) {
             HadronClient client = session.client();
+
+            EventSource source =
+                    input == null
+                            ? EventSource.of(utf8(values), value -> event(value, all))
+                            : EventSource.of(
+                                    new LineReader(input.text(), () -> longestLine(session, name)),
+                                    ndjson,
+                                    line -> event(checked(session, line), all));
+            if (atomic) {
+                return new AtomicPublishing(session, name, source, quiet).run();
+            }
             try (Publisher publisher = client.publisher(name, options(session))) {
-                EventSource source =
-                        input == null
-                                ? EventSource.of(utf8(values), value -> event(value, all))
-                                : EventSource.of(
-                                        new LineReader(
-                                                input.text(), () -> longestLine(session, name)),
-                                        ndjson,
-                                        line -> event(checked(session, line), all));
                 long total = input == null ? -1 : input.total();
                 return new Publishing(session, publisher, source, quiet, total).run();
             }

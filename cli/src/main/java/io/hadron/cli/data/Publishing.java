@@ -72,7 +72,9 @@ final class Publishing {
         if (failure != null) {
             throw withAdvice(failure);
         }
-        summary((System.nanoTime() - start) / 1e9);
+        if (quiet) {
+            summary(session, publisher.stream(), published, (System.nanoTime() - start) / 1e9);
+        }
         return ExitCode.OK;
     }
 
@@ -175,26 +177,24 @@ final class Publishing {
                 first);
     }
 
-    private void summary(double seconds) {
-        if (quiet) {
-            session.output()
-                    .object(
-                            Json.object()
-                                    .put("stream", publisher.stream())
-                                    .put("published", published)
-                                    .put("seconds", Math.round(seconds * 1000) / 1000.0),
-                            node ->
-                                    String.format(
-                                            Locale.ROOT,
-                                            "%,d records published to %s in %.1f s (%,.0f/s)%n",
-                                            published,
-                                            publisher.stream(),
-                                            seconds,
-                                            published / Math.max(seconds, 0.001)));
-        }
+    static void summary(Session session, String stream, long published, double seconds) {
+        session.output()
+                .object(
+                        Json.object()
+                                .put("stream", stream)
+                                .put("published", published)
+                                .put("seconds", Math.round(seconds * 1000) / 1000.0),
+                        node ->
+                                String.format(
+                                        Locale.ROOT,
+                                        "%,d records published to %s in %.1f s (%,.0f/s)%n",
+                                        published,
+                                        stream,
+                                        seconds,
+                                        published / Math.max(seconds, 0.001)));
     }
 
-    private static ObjectNode json(Receipt receipt) {
+    static ObjectNode json(Receipt receipt) {
         return Json.object()
                 .put("stream", receipt.stream())
                 .put("partition", receipt.partition())
@@ -202,7 +202,7 @@ final class Publishing {
                 .put("duplicate", receipt.duplicate());
     }
 
-    private static String line(ObjectNode receipt) {
+    static String line(ObjectNode receipt) {
         return receipt.path("stream").asText()
                 + "/"
                 + receipt.path("partition").asText()

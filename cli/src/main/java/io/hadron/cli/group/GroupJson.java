@@ -10,7 +10,9 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.GroupInfo;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -53,6 +55,8 @@ public final class GroupJson {
         sum(node, group, "inFlight", g -> sum(g, p -> p.counts().inFlight()));
         sum(node, group, "waiting", g -> sum(g, p -> p.counts().waiting()));
         sum(node, group, "deadLettering", g -> sum(g, p -> p.counts().deadLettering()));
+        sum(node, group, "undecided", g -> sum(g, p -> p.counts().undecided()));
+        sum(node, group, "locked", g -> sum(g, p -> p.counts().locked()));
         sum(node, group, "lag", GroupInfo::lag);
         sum(node, group, "lagMs", GroupInfo::lagMs);
         node.put("complete", group.isComplete());
@@ -141,6 +145,8 @@ public final class GroupJson {
                         .put("inFlight", partition.counts().inFlight())
                         .put("waiting", partition.counts().waiting())
                         .put("deadLettering", partition.counts().deadLettering())
+                        .put("undecided", partition.counts().undecided())
+                        .put("locked", partition.counts().locked())
                         .put("deadLetterProblem", partition.deadLetterProblem())
                         .put("lag", partition.lag())
                         .put("lagMs", partition.lagMs())
@@ -151,6 +157,7 @@ public final class GroupJson {
                         .put("skipped", partition.totals().skipped())
                         .put("epoch", partition.epoch())
                         .put("term", partition.term());
+        partition.counts().transactions().forEach(node.putArray("transactions")::add);
         ArrayNode members = node.putArray("members");
         for (GroupInfo.Member member : partition.members()) {
             members.addObject()
@@ -179,6 +186,7 @@ public final class GroupJson {
                 + "\n  dead letters: "
                 + (deadLetter.isEmpty() ? "none kept" : "to " + deadLetter)
                 + stuck(rows)
+                + transactions(group)
                 + "\n\n"
                 + PARTITIONS.render(rows);
     }
@@ -208,6 +216,21 @@ public final class GroupJson {
             }
         }
         return text.toString();
+    }
+
+    private static String transactions(JsonNode group) {
+        Set<String> ids = new LinkedHashSet<>();
+        for (JsonNode partition : group.path("partitions")) {
+            partition.path("transactions").forEach(id -> ids.add(id.asText()));
+        }
+        return ids.isEmpty()
+                ? ""
+                : "\n  transactions: "
+                        + count(group.path("undecided"))
+                        + " undecided and "
+                        + count(group.path("locked"))
+                        + " locked messages wait for "
+                        + String.join(", ", ids);
     }
 
     private static String members(JsonNode members) {

@@ -49,6 +49,9 @@ public final class ExitCode {
         if (failure.code() == ErrorCode.INVALID_NAME) {
             return USAGE;
         }
+        if (failure.code() == ErrorCode.TRANSACTION_ENDED) {
+            return CONFLICT;
+        }
         return switch (failure) {
             case HadronException.NotFound _ -> NOT_FOUND;
             case HadronException.Conflict _ -> CONFLICT;

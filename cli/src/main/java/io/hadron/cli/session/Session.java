@@ -7,6 +7,7 @@ import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Names;
+import io.hadron.core.model.NamespaceName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -143,7 +144,9 @@ public final class Session implements AutoCloseable {
                     argument + " is not in the namespace " + given,
                     "remove --namespace, or the namespace in the name");
         }
-        check("namespace", namespace, Names.namespaceProblem(namespace));
+        if (!namespace.equals(NamespaceName.SYSTEM.value())) {
+            check("namespace", namespace, Names.namespaceProblem(namespace));
+        }
         check("name", name, Names.objectProblem(name));
         return new ObjectRef(kind, namespace, name);
     }
