@@ -329,7 +329,7 @@ public final class Stage implements AutoCloseable {
         return violations;
     }
 
-    private List<Violation> judge(History history) {
+    List<Violation> judge(History history) {
         List<Violation> violations = new HistoryChecker(TOLERANCE).check(history);
         violations.stream().limit(MAX_VIOLATIONS).forEach(v -> trial.problem(v.toString()));
         if (!violations.isEmpty()) {
