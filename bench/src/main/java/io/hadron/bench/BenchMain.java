@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             LoadCommand.Produce.class,
             LoadCommand.Consume.class,
             LoadCommand.EndToEnd.class,
+            LoadCommand.Transact.class,
             CompareCommand.class,
             JmhCommand.class,
         })

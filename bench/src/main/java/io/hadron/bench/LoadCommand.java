@@ -7,6 +7,7 @@ import io.hadron.bench.load.LoadResult;
 import io.hadron.bench.load.LoadSpec;
 import io.hadron.bench.load.ProduceLoad;
 import io.hadron.bench.load.Stopwatch;
+import io.hadron.bench.load.TransactLoad;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,6 +105,46 @@ abstract sealed class LoadCommand implements Callable<Integer> {
             LoadResult result = new EndToEndLoad(spec, driver).run(watch);
             dropOwnGroup(spec, driver);
             return result;
+        }
+    }
+
+    @Command(
+            name = "transact",
+            mixinStandardHelpOptions = true,
+            description = "Runs clients with one transaction at a time; measures rate and latency.")
+    static final class Transact extends LoadCommand {
+        @Option(
+                names = "--unit",
+                defaultValue = "move",
+                description =
+                        "move = consume one, publish one, commit; commit = publish and commit;"
+                                + " plain = publish without a transaction (${DEFAULT-VALUE}).")
+        TransactLoad.Unit unit = TransactLoad.Unit.MOVE;
+
+        @Option(
+                names = "--clients",
+                defaultValue = "1",
+                description = "Clients, each with its own connections (${DEFAULT-VALUE}).")
+        int clients;
+
+        @Option(
+                names = "--each",
+                defaultValue = "1",
+                description = "Records in a unit of commit or plain (${DEFAULT-VALUE}).")
+        int each;
+
+        @Override
+        LoadResult run(LoadSpec spec, LoadDriver driver, Stopwatch watch)
+                throws InterruptedException {
+            if (clients < 1
+                    || clients > 1_000
+                    || each < 1
+                    || (unit == TransactLoad.Unit.MOVE && each > 1)) {
+                throw new ParameterException(
+                        self.commandLine(),
+                        "--clients must be 1 to 1000, and --each at least 1; a move has one record");
+            }
+            return new TransactLoad(spec, driver, unit, clients, each).run(watch);
         }
     }
 }

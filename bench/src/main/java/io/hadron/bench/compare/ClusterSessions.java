@@ -41,7 +41,8 @@ final class ClusterSessions {
                                 "produce-os",
                                 Durability.NEITHER,
                                 sizes.produce("os", "ack from the page cache", HALF_MORE)),
-                        new Session("latency", Durability.ALL_BUT_KAFKA, sizes.latency())),
+                        new Session("latency", Durability.ALL_BUT_KAFKA, sizes.latency()),
+                        new TransactionSteps(quick, true).session()),
                 wanted);
     }
 

@@ -175,7 +175,7 @@ public final class CompareCommand implements Callable<Integer> {
                     "--only matches no measurement with "
                             + nodes
                             + (nodes == 1 ? " node" : " nodes")
-                            + "; try produce, latency"
+                            + "; try produce, latency, tx"
                             + (nodes == 1
                                     ? ", consume, start or retention"
                                     : ", one-by-one, idle or rebuild"));

@@ -61,6 +61,7 @@ final class Rows {
                                 measured));
             }
         }
+        costOfTransactions(rows).ifPresent(rows::add);
         rows.addAll(brokerCpu);
         rows.addAll(clientCpu);
         rows.addAll(memory);
@@ -113,5 +114,22 @@ final class Rows {
         return new Samples(
                 (clean.isEmpty() ? mine : clean)
                         .stream().map(m -> figure.applyAsDouble(m)).toList());
+    }
+
+    /** Compares Hadron with itself, if both measurements were made. */
+    private static Optional<Row> costOfTransactions(List<Row> rows) {
+        List<Row> pair =
+                rows.stream().filter(row -> row.id().startsWith(TransactionSteps.BULK)).toList();
+        return pair.size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        new Row(
+                                "tx-bulk-cost",
+                                "transactions of 1,000 records, against Hadron without them",
+                                pair.getFirst().unit(),
+                                pair.getFirst().hadron(),
+                                pair.getLast().hadron(),
+                                new Bar.RatioAtLeast(0.8),
+                                Side.HADRON));
     }
 }

@@ -47,7 +47,8 @@ final class Sessions {
                                 "latency-os",
                                 Durability.NEITHER,
                                 sizes.latency("os", SAME_LATENCY)),
-                        new Session("consume", Durability.NEITHER, sizes.consume()));
+                        new Session("consume", Durability.NEITHER, sizes.consume()),
+                        new TransactionSteps(quick, false).session());
         return chosen(all, wanted);
     }
 

@@ -5,6 +5,7 @@ import io.hadron.bench.load.LoadDriver;
 import io.hadron.bench.load.LoadSpec;
 import io.hadron.bench.load.Receiver;
 import io.hadron.bench.load.Sender;
+import io.hadron.bench.load.Transactor;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -40,11 +41,15 @@ public final class KafkaDriver implements LoadDriver {
 
     @Override
     public void createStream() {
-        if (await(admin.listTopics().names().toCompletionStage()).contains(topic())) {
+        create(topic(), spec.target().partitions());
+    }
+
+    private void create(String name, int partitions) {
+        if (await(admin.listTopics().names().toCompletionStage()).contains(name)) {
             return;
         }
         NewTopic wanted =
-                new NewTopic(topic(), spec.target().partitions(), (short) spec.target().replicas())
+                new NewTopic(name, partitions, (short) spec.target().replicas())
                         .configs(spec.target().topicConfig());
         await(admin.createTopics(List.of(wanted)).all().toCompletionStage());
     }
@@ -126,6 +131,20 @@ public final class KafkaDriver implements LoadDriver {
     @Override
     public void close() {
         admin.close();
+    }
+
+    @Override
+    public Transactor transactor(int index, int clients) {
+        // A partition has one consumer, so each client needs its own.
+        return new KafkaTransactor(
+                spec,
+                topic(),
+                index,
+                name -> {
+                    if (index == 0) {
+                        create(name, clients);
+                    }
+                });
     }
 
     private Map<String, Object> client() {

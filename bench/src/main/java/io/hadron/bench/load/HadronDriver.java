@@ -122,4 +122,21 @@ public final class HadronDriver implements LoadDriver {
         String stream = spec.target().stream();
         return stream.substring(stream.indexOf('/') + 1);
     }
+
+    @Override
+    public Transactor transactor(int index, int clients) {
+        return new HadronTransactor(spec, index, this::createInput);
+    }
+
+    /** Creates the stream that clients consume in transactions, and returns its name. */
+    private String createInput() {
+        apply(
+                "{kind: Stream, metadata: {namespace: %s, name: %s-in}, spec: {partitions: %d, replicas: %d}}"
+                        .formatted(
+                                namespace(),
+                                name(),
+                                spec.target().partitions(),
+                                spec.target().replicas()));
+        return spec.target().stream() + "-in";
+    }
 }

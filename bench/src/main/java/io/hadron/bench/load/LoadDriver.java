@@ -26,4 +26,9 @@ public interface LoadDriver extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Connects one of several clients. */
+    default Transactor transactor(int index, int clients) {
+        throw new UnsupportedOperationException("this broker has no transactions");
+    }
 }
