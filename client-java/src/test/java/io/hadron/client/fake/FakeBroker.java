@@ -16,7 +16,6 @@ import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.GroupUnanswered;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
-import io.hadron.proto.wire.NodeInfo;
 import io.hadron.proto.wire.PartitionInfo;
 import io.hadron.proto.wire.StreamInfo;
 import io.hadron.proto.wire.Welcome;
@@ -49,6 +48,7 @@ public final class FakeBroker implements AutoCloseable {
     /** The leader of a control group. */
     private record LeaderAt(String node, long term, boolean recovering) {}
 
+    private static final String HOST = "127.0.0.1";
     private final String node;
     private final Object lock;
     private final Map<String, List<FakeLog>> streams;
@@ -448,10 +448,7 @@ public final class FakeBroker implements AutoCloseable {
 
     MetadataResponse metadata(MetadataRequest request) {
         MetadataResponse.Builder response = MetadataResponse.newBuilder();
-        for (FakeBroker each : nodes) {
-            response.addNodes(
-                    NodeInfo.newBuilder().setId(each.node).setHost("127.0.0.1").setPort(each.port));
-        }
+        nodes.forEach(n -> response.addNodesBuilder().setId(n.node).setHost(HOST).setPort(n.port));
         for (String name : request.getStreamsList()) {
             List<FakeLog> logs = streams.get(name);
             if (logs == null) {
