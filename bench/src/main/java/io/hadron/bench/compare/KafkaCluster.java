@@ -52,6 +52,7 @@ final class KafkaCluster {
                         .collect(Collectors.joining(","));
         return """
         process.roles=broker,controller
+        add.partitions.to.txn.retry.backoff.ms=2
         node.id=%1$d
         controller.quorum.voters=%2$s
         listeners=PLAINTEXT://127.0.0.1:%3$d,CONTROLLER://127.0.0.1:%4$d

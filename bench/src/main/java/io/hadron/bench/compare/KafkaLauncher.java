@@ -163,6 +163,7 @@ final class KafkaLauncher implements Launcher {
         offsets.topic.replication.factor=1
         transaction.state.log.replication.factor=1
         transaction.state.log.min.isr=1
+        add.partitions.to.txn.retry.backoff.ms=2
         share.coordinator.state.topic.replication.factor=1
         share.coordinator.state.topic.min.isr=1
         group.initial.rebalance.delay.ms=0

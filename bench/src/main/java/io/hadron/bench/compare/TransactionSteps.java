@@ -8,11 +8,14 @@ record TransactionSteps(boolean quick, boolean cluster) {
     static final String BULK = "tx-bulk";
     static final String BULK_PLAIN = "tx-bulk-plain";
 
+    /** This step also warms the brokers up, so it always has the full time. */
+    private static final String FIRST = "tx-move-32";
+
     Session session() {
         List<Step> steps = new ArrayList<>();
         steps.add(
                 step(
-                        "tx-move-32",
+                        FIRST,
                         "consume one, publish one, commit: 32 clients",
                         Metric.RECORDS_PER_SECOND,
                         new Bar.RatioAtLeast(cluster ? 5 : 2),
@@ -74,7 +77,7 @@ record TransactionSteps(boolean quick, boolean cluster) {
                         + " --warmup "
                         + records
                         + " --time-limit "
-                        + (quick ? "10s" : "30s");
+                        + (quick && !id.equals(FIRST) ? "6s" : "30s");
         return new Step(id, title, metric, bar, List.of(), List.of(line.split(" ")));
     }
 }

@@ -59,6 +59,9 @@ final class KafkaTransactor implements Transactor {
                                 4L << 20));
         if (transactional) {
             config.put("transactional.id", input.toString());
+            // A transaction is refused until the last one is cleaned up. The default pause of 100
+            // ms would be the limit.
+            config.put("retry.backoff.ms", 2);
         }
         var opened =
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
