@@ -36,6 +36,7 @@ public final class ChannelTable {
 
     private final LeadingMachine leader;
     private final ReplicaLog log;
+    private final ObjectId stream;
     private final GroupDirectory directory;
     private final TrafficObserver traffic;
     private final Consumer<ObjectId> onDeserted;
@@ -53,11 +54,13 @@ public final class ChannelTable {
     ChannelTable(
             LeadingMachine leader,
             ReplicaLog log,
+            ObjectId stream,
             GroupDirectory directory,
             TrafficObserver traffic,
             Consumer<ObjectId> onDeserted) {
         this.leader = leader;
         this.log = log;
+        this.stream = stream;
         this.directory = directory;
         this.traffic = traffic;
         this.onDeserted = onDeserted;
@@ -266,7 +269,7 @@ public final class ChannelTable {
             again += range.attempt() > 1 ? range.count() : 0;
         }
         long bytes = batches.stream().mapToLong(batch -> batch.payload().size()).sum();
-        traffic.delivered(deliver.messages(), bytes);
+        traffic.delivered(stream, deliver.messages(), bytes);
         if (again > 0) {
             traffic.redelivered(again);
         }

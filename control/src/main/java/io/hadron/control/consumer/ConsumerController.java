@@ -85,7 +85,13 @@ public final class ConsumerController implements LogListener, PartitionListener 
                         leader::step);
         this.oldestWritten = new OldestWritten(partition, services.clock());
         this.channels =
-                new ChannelTable(leader, log, directory, services.traffic(), this::deserted);
+                new ChannelTable(
+                        leader,
+                        log,
+                        partition.place().stream(),
+                        directory,
+                        services.traffic(),
+                        this::deserted);
         this.pump = new DeliveryPump(leader, partition, channels, services.memory(), directory);
         this.participant = new GroupParticipant(log, leader, partition);
         partition.attach(this);

@@ -232,7 +232,7 @@ final class DeadLetterPublisher {
 
     private void published(PublishDeadLetter letter) {
         if (queueOf(letter) != null) {
-            services.traffic().deadLettered();
+            services.traffic().deadLettered(partition.place().stream());
             done(letter, new ConsumerInput.DeadLettered(letter.group(), letter.id()));
         }
     }

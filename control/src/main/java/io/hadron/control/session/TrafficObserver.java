@@ -28,7 +28,7 @@ public interface TrafficObserver {
     default void handedOut(ObjectId group, DeliveryToken token) {}
 
     /** Records were pushed or fetched. */
-    default void delivered(long records, long bytes) {}
+    default void delivered(ObjectId stream, long records, long bytes) {}
 
     /** Messages were delivered to a consumer again. */
     default void redelivered(long messages) {}
@@ -41,7 +41,10 @@ public interface TrafficObserver {
     default void settled(long messages, long nanos) {}
 
     /** A message was copied to a dead-letter stream. */
-    default void deadLettered() {}
+    default void deadLettered(ObjectId stream) {}
+
+    /** A leader has appended a batch of a producer, a transaction or a dead letter. */
+    default void appended(ObjectId stream, int records, int bytes) {}
 
     /**
      * A read looked for batches in memory.

@@ -58,6 +58,12 @@ final class Admission {
         switch (outcome) {
             case AppendOutcome.Appended appended -> {
                 log.append(call.payload(), call.batch().count(), call.release());
+                partition
+                        .traffic()
+                        .appended(
+                                partition.place().stream(),
+                                call.batch().count(),
+                                call.batch().sizeBytes());
                 if (call.batch().transactional()) {
                     hold(call, appended.baseOffset(), appended.lastOffset());
                 } else {

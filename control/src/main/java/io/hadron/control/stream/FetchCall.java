@@ -125,6 +125,7 @@ public final class FetchCall implements PartitionReader {
             partition
                     .traffic()
                     .delivered(
+                            partition.place().stream(),
                             batches.getLast().lastOffset() + 1 - request.getOffset(),
                             batches.stream().mapToLong(batch -> batch.payload().size()).sum());
         }

@@ -217,7 +217,12 @@ public final class ReadChannel implements PartitionReader {
         }
         ReadPush header = header().build();
         credit -= bytes;
-        partition.traffic().delivered(batches.getLast().lastOffset() + 1 - next, bytes);
+        partition
+                .traffic()
+                .delivered(
+                        partition.place().stream(),
+                        batches.getLast().lastOffset() + 1 - next,
+                        bytes);
         next = batches.getLast().lastOffset() + 1;
         session.push(channel.id(), header, batches.stream().map(StoredBatch::payload).toList());
     }

@@ -30,6 +30,7 @@ public final class BrokerMetrics implements AutoCloseable {
     private final JvmGcMetrics gc = new JvmGcMetrics();
     private final GroupLagCollector lag = new GroupLagCollector();
     private final ReplicationCollector replication = new ReplicationCollector();
+    private final PerStreamCollector byStream = new PerStreamCollector();
     private final NetworkMeters network;
     private final StoreMeters store;
     private final StreamMeters streams;
@@ -41,6 +42,7 @@ public final class BrokerMetrics implements AutoCloseable {
         streams = new StreamMeters(this);
         registry.getPrometheusRegistry().register(lag);
         registry.getPrometheusRegistry().register(replication);
+        registry.getPrometheusRegistry().register(byStream);
         bindProcess();
     }
 
@@ -57,6 +59,11 @@ public final class BrokerMetrics implements AutoCloseable {
     /** Meters of produced and delivered records. */
     public StreamMeters streams() {
         return streams;
+    }
+
+    /** Meters with the name of a stream. */
+    public PerStreamCollector byStream() {
+        return byStream;
     }
 
     /** Sets the source of the lag of consumer groups. Each scrape calls it on its own thread. */

@@ -290,6 +290,7 @@ public final class HadronNode implements AutoCloseable {
     }
 
     private void sampleGroups(NodeIdentity identity, @Nullable NettyPeerNetwork peers) {
+        metrics.gauge("hadron.build.info", "The version of this node", "version", version, () -> 1);
         metrics.groupLag(new GroupLagSample(controller::metadata, partitions));
         metrics.replication(
                 () -> peers == null ? List.of() : peers.figures(),

@@ -49,7 +49,8 @@ record HostedGroups(
             Partitions partitions,
             BrokerMetrics metrics) {
         TrafficMeters traffic =
-                new TrafficMeters(metrics.streams(), new TransactionMeters(metrics, partitions));
+                new TrafficMeters(metrics, new TransactionMeters(metrics, partitions));
+        metrics.byStream().source(new StreamSample(partitions, storage.store()));
         NodeClock clock = NodeClock.start(config.node().data(), storage.timer());
         metrics.gauge(
                 "hadron.clock.ahead.seconds",

@@ -1,15 +1,20 @@
 package io.hadron.server.node;
 
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.core.model.ObjectId;
+import io.hadron.server.metrics.BrokerMetrics;
+import io.hadron.server.metrics.PerStreamCollector;
 import io.hadron.server.metrics.StreamMeters;
 
 /** Feeds the meters of records. */
 final class TrafficMeters implements TrafficObserver {
     private final StreamMeters meters;
+    private final PerStreamCollector byStream;
     private final TransactionMeters transactions;
 
-    TrafficMeters(StreamMeters meters, TransactionMeters transactions) {
-        this.meters = meters;
+    TrafficMeters(BrokerMetrics metrics, TransactionMeters transactions) {
+        this.meters = metrics.streams();
+        this.byStream = metrics.byStream();
         this.transactions = transactions;
     }
 
@@ -24,7 +29,8 @@ final class TrafficMeters implements TrafficObserver {
     }
 
     @Override
-    public void delivered(long records, long bytes) {
+    public void delivered(ObjectId stream, long records, long bytes) {
+        byStream.delivered(stream.value(), records, bytes);
         meters.delivered(records, bytes);
     }
 
@@ -39,7 +45,13 @@ final class TrafficMeters implements TrafficObserver {
     }
 
     @Override
-    public void deadLettered() {
+    public void appended(ObjectId stream, int records, int bytes) {
+        byStream.appended(stream.value(), records, bytes);
+    }
+
+    @Override
+    public void deadLettered(ObjectId stream) {
+        byStream.deadLettered(stream.value());
         meters.deadLettered();
     }
 
