@@ -31,6 +31,34 @@ public interface Admin {
      */
     ChangeResult apply(ChangeSet changes);
 
+    /** As {@link #createStream(String, StreamOptions)}, with the default settings. */
+    default boolean createStream(String stream) {
+        return createStream(stream, StreamOptions.defaults());
+    }
+
+    /**
+     * Creates a stream. An existing stream keeps its settings, so a service can call this at each
+     * start.
+     *
+     * @param stream {@code namespace/name}, or {@code name} in the namespace {@code default}
+     * @return false if the stream existed
+     * @throws HadronException.InvalidDdl if the name or a setting is not allowed, or the namespace
+     *     does not exist
+     */
+    default boolean createStream(String stream, StreamOptions options) {
+        int slash = stream.indexOf('/');
+        String namespace = slash < 0 ? "default" : stream.substring(0, slash);
+        String name = stream.substring(slash + 1);
+        ObjectRef wanted = new ObjectRef("Stream", namespace, name);
+        if (get("Stream", namespace, name).stream().anyMatch(found -> found.ref().equals(wanted))) {
+            return false;
+        }
+        return apply(ChangeSet.of("new stream", options.document(namespace, name)))
+                .changes()
+                .stream()
+                .anyMatch(change -> change.action().equals("create"));
+    }
+
     /** Checks documents without comparing them to the existing schema. */
     ChangeResult lint(ChangeSet changes);
 

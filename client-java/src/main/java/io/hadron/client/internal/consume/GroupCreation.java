@@ -1,5 +1,7 @@
 package io.hadron.client.internal.consume;
 
+import static io.hadron.client.internal.text.YamlText.quoted;
+
 import io.hadron.client.GroupOptions;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.Admin;
@@ -71,19 +73,5 @@ final class GroupCreation {
             return time.value().toString();
         }
         return "first";
-    }
-
-    /** Returns the text as a YAML string, with special characters escaped. */
-    private static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c < 0x20 || c == '"' || c == '\\' || c > 0x7e) {
-                quoted.append(String.format("\\u%04x", (int) c));
-            } else {
-                quoted.append(c);
-            }
-        }
-        return quoted.append('"').toString();
     }
 }
