@@ -60,12 +60,22 @@ public interface HadronClient extends AutoCloseable {
     /** Opens a publisher with custom options. Otherwise like {@link #publisher(String)}. */
     Publisher publisher(String stream, PublisherOptions options);
 
+    /** Opens a publisher of typed values. Otherwise like {@link #publisher(String)}. */
+    default <T> TypedPublisher<T> publisher(String stream, Codec<T> codec) {
+        return new TypedPublisher<>(publisher(stream), codec);
+    }
+
     /**
      * Starts to build a subscription, which consumes a stream as a member of a consumer group.
      *
      * @param stream {@code namespace/name}, or {@code name} in the namespace {@code default}
      */
     SubscriptionBuilder subscription(String stream);
+
+    /** Starts to build a subscription to typed values. */
+    default <T> TypedSubscriptionBuilder<T> subscription(String stream, Codec<T> codec) {
+        return new TypedSubscriptionBuilder<>(subscription(stream), codec);
+    }
 
     /**
      * Starts to build a reader, which reads a stream without a consumer group.

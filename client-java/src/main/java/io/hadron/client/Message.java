@@ -56,6 +56,19 @@ public interface Message {
     }
 
     /**
+     * Returns the decoded value.
+     *
+     * @throws IllegalArgumentException if the record has no value, or the codec refuses it
+     */
+    default <T> T decode(Codec<T> codec) {
+        byte[] bytes = value();
+        if (bytes == null) {
+            throw new IllegalArgumentException("the record has no value");
+        }
+        return codec.decode(bytes);
+    }
+
+    /**
      * Returns the value of the last header with this name, decoded as UTF-8; null = no such header.
      */
     default @Nullable String header(String name) {
