@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event to publish: a plain record of key and value ({@link #record}) or a CloudEvent ({@link
- * #of}). The attributes of a CloudEvent travel as headers ({@code ce_type}, {@code ce_id}, {@code
- * ce_source}, ...), as in the CloudEvents binding for Kafka.
+ * #ofType}). The attributes of a CloudEvent travel as headers ({@code ce_type}, {@code ce_id},
+ * {@code ce_source}, ...), as in the CloudEvents binding for Kafka.
  *
  * <p>Immutable: each method returns a changed copy. Byte arrays are not copied, so do not change
  * them before {@code publish} returns.
@@ -56,15 +56,39 @@ public final class Event {
      * @param type the CloudEvents type, for instance {@code order.created}
      * @param json the data
      */
-    public static Event of(String type, String json) {
+    public static Event ofType(String type, String json) {
         Attributes attributes = new Attributes(type, null, null, null, "application/json");
         return new Event(null, utf8(json), List.of(), attributes, NOW, ANY_PARTITION);
     }
 
     /** Creates a CloudEvent with data of any format. Name the format with {@link #contentType}. */
-    public static Event of(String type, byte[] data) {
+    public static Event ofType(String type, byte[] data) {
         Attributes attributes = new Attributes(type, null, null, null, null);
         return new Event(null, data, List.of(), attributes, NOW, ANY_PARTITION);
+    }
+
+    /**
+     * Creates a CloudEvent <b>without a key</b>. This method stays.
+     *
+     * @deprecated The first argument looks like a key, but is the type. Use {@link #record(String,
+     *     String)} for a key and a value, or {@link #ofType(String, String)}.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the caller must choose
+    public static Event of(String type, String json) {
+        return ofType(type, json);
+    }
+
+    /**
+     * Creates a CloudEvent <b>without a key</b>. This method stays.
+     *
+     * @deprecated The first argument looks like a key, but is the type. Use {@link #record(byte[],
+     *     byte[])} for a key and a value, or {@link #ofType(String, byte[])}.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the caller must choose
+    public static Event of(String type, byte[] data) {
+        return ofType(type, data);
     }
 
     /**
@@ -228,7 +252,7 @@ public final class Event {
     private Attributes attributes(String what) {
         if (attributes == null) {
             throw new IllegalStateException(
-                    "a plain record has no " + what + ": begin with Event.of(type, data)");
+                    "a plain record has no " + what + ": begin with Event.ofType(type, data)");
         }
         return attributes;
     }

@@ -433,13 +433,13 @@ class PublisherTest {
     @Test
     void cloudEventsTravelAsHeaders() {
         Event event =
-                Event.of("order.created", "{}")
+                Event.ofType("order.created", "{}")
                         .key("anna")
                         .id("o-1")
                         .source("/shop")
                         .header("x", "y");
         client.publisher("shop/one").publish(event);
-        client.publisher("shop/one").publish(Event.of("order.created", "{}"));
+        client.publisher("shop/one").publish(Event.ofType("order.created", "{}"));
         try (Reader reader = client.reader("shop/one").open()) {
             Message first = reader.poll(Duration.ofSeconds(5));
             assertThat(first.type()).isEqualTo("order.created");

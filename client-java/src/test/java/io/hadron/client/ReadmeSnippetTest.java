@@ -25,7 +25,8 @@ class ReadmeSnippetTest {
             try (var hadron = HadronClient.connect(broker.url())) {
                 var orders = hadron.publisher("shop/orders");
                 Receipt r =
-                        orders.publish(Event.of("order.created", json).key(customer).id(orderId));
+                        orders.publish(
+                                Event.ofType("order.created", json).key(customer).id(orderId));
 
                 try (var sub =
                         hadron.subscription("shop/orders")

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
  * <p>It is compiled with the client of the first released version and must run with any later one.
  * So it uses only that version's API and the JDK.
  */
+@SuppressWarnings("deprecation") // runs with the released client
 public final class ReleasedProgram {
     /** Printed when the application works. */
     public static final String BEGUN = "begun";

@@ -15,7 +15,7 @@ public final class Orders {
                 Publisher orders = hadron.publisher("orders")) {
             // Returns when the event is on disk. Retries never make a second copy.
             Receipt receipt =
-                    orders.publish(Event.of("order.created", "{\"id\":1}").key("customer-7"));
+                    orders.publish(Event.ofType("order.created", "{\"id\":1}").key("customer-7"));
             System.out.println("published to " + receipt.partition() + "/" + receipt.offset());
 
             CountDownLatch handled = new CountDownLatch(1);

@@ -94,7 +94,7 @@ class UpgradeTest {
         try (HadronClient client = cluster.connect();
                 Publisher orders = client.publisher("orders")) {
             for (int i = 0; i < 10; i++) {
-                orders.publish(Event.of("order.created", "{}").key("k" + i));
+                orders.publish(Event.ofType("order.created", "{}").key("k" + i));
             }
         }
     }

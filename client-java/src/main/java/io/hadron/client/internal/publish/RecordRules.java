@@ -24,6 +24,7 @@ public final class RecordRules {
     private final String name;
     private final String source;
     private final Notices notices;
+    private final MistakenType mistake = new MistakenType();
     private final String idPrefix = UUID.randomUUID() + "-";
     private final AtomicLong nextId = new AtomicLong();
     private final NowAndThen expired = new NowAndThen();
@@ -39,7 +40,14 @@ public final class RecordRules {
     }
 
     public List<RecordHeader> headersOf(Event event) {
-        return event.publishedHeaders(this::newId, source);
+        List<RecordHeader> headers = event.publishedHeaders(this::newId, source);
+        if (mistake.isLikely(event, headers)) {
+            tell(
+                    "an event has the type \""
+                            + event.type()
+                            + "\" and no key. If that text is meant as the key, use Event.record(key, value)");
+        }
+        return headers;
     }
 
     /**
