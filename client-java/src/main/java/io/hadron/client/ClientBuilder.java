@@ -1,6 +1,8 @@
 package io.hadron.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds {@link ClientOptions} and connects. Not thread-safe. */
@@ -13,6 +15,8 @@ public final class ClientBuilder {
     private int eventLoops;
     private int maxFrameBytes;
     private @Nullable NoticeListener notices;
+    private boolean lazy;
+    private final List<Interceptor> interceptors = new ArrayList<>();
 
     ClientBuilder(ClientOptions defaults) {
         this.defaults = defaults;
@@ -86,6 +90,25 @@ public final class ClientBuilder {
     }
 
     /**
+     * Lets a service start while the cluster is away. {@link #connect} returns at once, a publisher
+     * opens at its first use, and a subscription with a handler joins its group in the background.
+     * Other calls wait for the cluster, within the request timeout. Default: false.
+     */
+    public ClientBuilder lazy(boolean value) {
+        lazy = value;
+        return this;
+    }
+
+    /**
+     * Adds an interceptor. Interceptors see events and messages in the order in which they were
+     * added.
+     */
+    public ClientBuilder intercept(Interceptor value) {
+        interceptors.add(value);
+        return this;
+    }
+
+    /**
      * Returns the options set so far.
      *
      * @throws IllegalArgumentException if a value is out of its range
@@ -99,7 +122,9 @@ public final class ClientBuilder {
                 requestTimeout,
                 eventLoops,
                 maxFrameBytes,
-                notices);
+                notices,
+                lazy,
+                interceptors);
     }
 
     /**

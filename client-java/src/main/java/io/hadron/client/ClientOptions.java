@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param eventLoops number of network threads, 1 to 64
  * @param maxFrameBytes largest frame accepted from a node, in bytes; 1 MiB to 1 GiB
  * @param notices listener for notices; null = the client logs them
+ * @param lazy see {@link ClientBuilder#lazy}
+ * @param interceptors see {@link ClientBuilder#intercept}
  */
 public record ClientOptions(
         List<NodeAddress> addresses,
@@ -25,11 +27,14 @@ public record ClientOptions(
         Duration requestTimeout,
         int eventLoops,
         int maxFrameBytes,
-        @Nullable NoticeListener notices) {
+        @Nullable NoticeListener notices,
+        boolean lazy,
+        List<Interceptor> interceptors) {
     private static final int MAX_NAME = 100;
 
     public ClientOptions {
         addresses = List.copyOf(addresses);
+        interceptors = List.copyOf(interceptors);
         Checks.that(!addresses.isEmpty(), "the url names no node");
         Checks.that(
                 !name.isEmpty() && name.length() <= MAX_NAME, "name must have 1-100 characters");
@@ -39,6 +44,29 @@ public record ClientOptions(
         Checks.that(
                 maxFrameBytes >= 1 << 20 && maxFrameBytes <= 1 << 30,
                 "maxFrameBytes must be 1 MiB to 1 GiB");
+    }
+
+    /** Creates options that connect at once and have no interceptors. */
+    public ClientOptions(
+            List<NodeAddress> addresses,
+            String name,
+            @Nullable String token,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            int eventLoops,
+            int maxFrameBytes,
+            @Nullable NoticeListener notices) {
+        this(
+                addresses,
+                name,
+                token,
+                connectTimeout,
+                requestTimeout,
+                eventLoops,
+                maxFrameBytes,
+                notices,
+                false,
+                List.of());
     }
 
     /** Creates options without a notice listener. */

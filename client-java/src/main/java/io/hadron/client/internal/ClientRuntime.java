@@ -22,6 +22,7 @@ import io.hadron.client.internal.consume.SubscriptionRequest;
 import io.hadron.client.internal.net.Connector;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Transport;
+import io.hadron.client.internal.publish.LazyPublisher;
 import io.hadron.client.internal.publish.PublisherOpening;
 import io.hadron.client.internal.publish.StreamPublisher;
 import io.hadron.client.internal.transaction.TransactionQueries;
@@ -72,6 +73,9 @@ public final class ClientRuntime implements HadronClient {
             lanes.add(new Lane(loops.next(), connector, options, System.nanoTime() + i));
         }
         ClientRuntime runtime = new ClientRuntime(loops, List.copyOf(lanes));
+        if (options.lazy()) {
+            return runtime;
+        }
         try {
             Lane first = lanes.get(0);
             Calls.await(
@@ -93,6 +97,13 @@ public final class ClientRuntime implements HadronClient {
 
     @Override
     public Publisher publisher(String stream, PublisherOptions options) {
+        return lanes.get(0).options().lazy() && !closed
+                ? new LazyPublisher(
+                        StreamName.parse(stream).toString(), () -> openPublisher(stream, options))
+                : openPublisher(stream, options);
+    }
+
+    private Publisher openPublisher(String stream, PublisherOptions options) {
         Lane lane = lane();
         lane.refuseOnClientThread("publisher(stream)");
         StreamName name = StreamName.parse(stream);

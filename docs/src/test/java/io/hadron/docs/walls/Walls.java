@@ -69,6 +69,7 @@ final class Walls {
                                     "server",
                                     List.of("control", "core", "ddl", "proto", "raft", "storage")),
                             Map.entry("client", List.of("proto")),
+                            Map.entry("spring", List.of("client", "proto")),
                             // The server is on the command line's class path at run time only.
                             Map.entry("cli", List.of("client", "core", "ddl", "proto")),
                             Map.entry("simulation", List.of("control", "core", "proto", "storage")),
@@ -100,7 +101,15 @@ final class Walls {
                             Map.entry("com.github.luben..", List.of("io.hadron.proto..")),
                             Map.entry("net.jpountz..", List.of("io.hadron.proto..")),
                             Map.entry("org.xerial..", List.of("io.hadron.proto..")),
-                            Map.entry("io.micrometer..", List.of("io.hadron.server..")),
+                            Map.entry(
+                                    "io.micrometer..",
+                                    List.of(
+                                            "io.hadron.server..",
+                                            "io.hadron.client.observe",
+                                            "io.hadron.spring")),
+                            Map.entry(
+                                    "io.opentelemetry..",
+                                    List.of("io.hadron.client.observe", "io.hadron.spring")),
                             Map.entry(
                                     "com.fasterxml..",
                                     List.of("io.hadron.cli..", "io.hadron.bench..")),

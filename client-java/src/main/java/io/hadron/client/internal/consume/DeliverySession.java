@@ -2,6 +2,7 @@ package io.hadron.client.internal.consume;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
+import io.hadron.client.Interceptor;
 import io.hadron.client.internal.net.ChannelHandler;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Failures;
@@ -203,6 +204,13 @@ final class DeliverySession implements ChannelHandler {
         }
         Push push = new Push(this, header, batches);
         inHand.addAndGet(push.messages());
+        for (Interceptor interceptor : transactions().lane().options().interceptors()) {
+            try {
+                interceptor.received(source().stream(), push.messages());
+            } catch (RuntimeException e) {
+                owner.reports().report("calling an interceptor", e);
+            }
+        }
         owner.inbox().offer(push);
     }
 

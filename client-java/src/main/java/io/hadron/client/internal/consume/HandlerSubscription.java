@@ -6,8 +6,10 @@ import io.hadron.client.Handler;
 import io.hadron.client.Outcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.Lane;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -111,20 +113,19 @@ final class HandlerSubscription implements Subscription {
 
     @Override
     public void await() throws InterruptedException {
-        consumer.lane().refuseOnClientThread("await()");
-        try {
-            consumer.ended().get();
-        } catch (ExecutionException e) {
-            HadronException error = Calls.errorOf(e);
-            throw HadronException.of(error.fault(), error);
-        }
+        awaitEnd(consumer.lane(), consumer.ended(), Long.MAX_VALUE);
     }
 
     @Override
     public boolean await(Duration timeout) throws InterruptedException {
-        consumer.lane().refuseOnClientThread("await(timeout)");
+        return awaitEnd(consumer.lane(), consumer.ended(), timeout.toMillis());
+    }
+
+    static boolean awaitEnd(Lane lane, CompletableFuture<Void> ended, long timeoutMs)
+            throws InterruptedException {
+        lane.refuseOnClientThread("await()");
         try {
-            consumer.ended().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            ended.get(timeoutMs, TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;

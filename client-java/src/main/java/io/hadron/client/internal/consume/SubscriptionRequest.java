@@ -4,6 +4,7 @@ import io.hadron.client.Consumer;
 import io.hadron.client.ErrorListener;
 import io.hadron.client.GroupOptions;
 import io.hadron.client.Handler;
+import io.hadron.client.Interceptor;
 import io.hadron.client.StartAt;
 import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
@@ -12,9 +13,12 @@ import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.transaction.Transactions;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the settings of a subscription, then opens it. */
@@ -103,8 +107,32 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
 
     @Override
     public Subscription handle(Handler handler) {
-        GroupConsumer consumer = openConsumer();
+        Supplier<GroupConsumer> joining = joining();
         int workers = parallelism == 0 ? Workers.defaultParallelism(maxInFlight) : parallelism;
+        Handler whole = intercepted(handler);
+        if (!lane.options().lazy()) {
+            return run(joining.get(), whole, workers);
+        }
+        LazySubscription lazy = new LazySubscription(lane);
+        register.accept(lazy, true);
+        lazy.start(joining, consumer -> run(consumer, whole, workers), new Reports(listener))
+                .whenComplete((done, failure) -> register.accept(lazy, false));
+        return lazy;
+    }
+
+    private Handler intercepted(Handler handler) {
+        List<Interceptor> interceptors = lane.options().interceptors();
+        Handler whole = handler;
+        for (int i = interceptors.size() - 1; i >= 0; i--) {
+            whole =
+                    interceptors
+                            .get(i)
+                            .handling(stream.toString(), Objects.requireNonNull(group), whole);
+        }
+        return whole;
+    }
+
+    private Subscription run(GroupConsumer consumer, Handler handler, int workers) {
         HandlerSubscription running = new HandlerSubscription(consumer, handler, workers);
         register.accept(consumer, false);
         register.accept(running, true);
@@ -115,10 +143,11 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
 
     @Override
     public Consumer open() {
-        return openConsumer();
+        return joining().get();
     }
 
-    private GroupConsumer openConsumer() {
+    /** Checks and captures the settings, since the builder may change before the consumer joins. */
+    private Supplier<GroupConsumer> joining() {
         lane.refuseOnClientThread("subscribing");
         String name = group;
         if (name == null) {
@@ -126,9 +155,8 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
                     "a subscription needs a group: call group(name), or use reader(stream)");
         }
         GroupOptions wanted = create;
-        if (wanted != null) {
-            new GroupCreation(admin.apply(lane), stream, name).ensure(wanted, start);
-        } else if (start != null) {
+        StartAt first = start;
+        if (wanted == null && first != null) {
             throw new IllegalStateException(
                     "from(...) only says where a new group begins: call createGroup() too, or move"
                             + " the group with admin().seek");
@@ -136,6 +164,15 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
         ConsumerOptions options =
                 new ConsumerOptions(
                         stream, name, member, maxInFlight, new Reports(listener), transactions);
+        return () -> {
+            if (wanted != null) {
+                new GroupCreation(admin.apply(lane), stream, name).ensure(wanted, first);
+            }
+            return openConsumer(options);
+        };
+    }
+
+    private GroupConsumer openConsumer(ConsumerOptions options) {
         GroupConsumer consumer =
                 new GroupConsumer(lane, options, closed -> register.accept(closed, false));
         register.accept(consumer, true);

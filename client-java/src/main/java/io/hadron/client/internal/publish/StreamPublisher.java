@@ -4,6 +4,7 @@ import io.hadron.client.AsyncPublisher;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
+import io.hadron.client.Interceptor;
 import io.hadron.client.Partitioner;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
@@ -30,6 +31,7 @@ public final class StreamPublisher implements Publisher {
     private final BatchMemory memory;
     private final StreamLayout layout;
     private final RecordRules rules;
+    private final List<Interceptor> interceptors;
     private final Runnable onClose;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile int sticky;
@@ -45,6 +47,7 @@ public final class StreamPublisher implements Publisher {
         this.loop = loop;
         this.memory = loop.memory();
         this.layout = layout;
+        this.interceptors = loop.lane().options().interceptors();
         this.rules = new RecordRules(name, source, loop.lane().notices());
         this.onClose = () -> onClose.accept(this);
     }
@@ -95,6 +98,20 @@ public final class StreamPublisher implements Publisher {
 
     @Override
     public void publish(Event event, ReceiptCallback callback) {
+        if (interceptors.isEmpty()) {
+            enqueue(event, callback);
+            return;
+        }
+        InterceptedEvent intercepted = new InterceptedEvent(event, callback);
+        try {
+            enqueue(intercepted.through(interceptors, name), intercepted);
+        } catch (RuntimeException e) {
+            intercepted.refused(e);
+            throw e;
+        }
+    }
+
+    private void enqueue(Event event, ReceiptCallback callback) {
         if (closed) {
             throw closed(name);
         }
@@ -198,7 +215,7 @@ public final class StreamPublisher implements Publisher {
         return next;
     }
 
-    private static HadronException closed(String stream) {
+    static HadronException closed(String stream) {
         return Failures.of(
                 ErrorCode.CANCELLED, Outcome.DEFINITE, "the publisher of " + stream + " is closed");
     }

@@ -7,10 +7,12 @@ import io.hadron.client.Event;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
+import io.hadron.client.Interceptor;
 import io.hadron.client.PendingRecord;
 import io.hadron.client.Transaction;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.publish.InterceptedEvent;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.TxRequest.Then;
@@ -63,6 +65,32 @@ final class OpenTransaction implements Transaction {
 
     @Override
     public PendingRecord publish(String stream, Event event) {
+        List<Interceptor> interceptors = owner.lane().options().interceptors();
+        if (interceptors.isEmpty()) {
+            return add(stream, event);
+        }
+        InterceptedEvent intercepted = new InterceptedEvent(event, null);
+        try {
+            PendingRecord record =
+                    add(
+                            stream,
+                            intercepted.through(interceptors, owner.targets().find(stream).name()));
+            sender.result()
+                    .whenComplete((done, failure) -> {
+                        if (failure == null) {
+                            intercepted.published(record.partition(), record.offset(), false);
+                        } else {
+                            intercepted.failed(Calls.errorOf(failure));
+                        }
+                    });
+            return record;
+        } catch (RuntimeException e) {
+            intercepted.refused(e);
+            throw doom(e);
+        }
+    }
+
+    private PendingRecord add(String stream, Event event) {
         try {
             TargetStreams.Target target = owner.targets().find(stream);
             Draft.Slot slot;

@@ -1,0 +1,92 @@
+package io.hadron.client.observe;
+
+import io.hadron.client.Event;
+import io.hadron.client.Handler;
+import io.hadron.client.Interceptor;
+import io.hadron.client.Outcome;
+import io.hadron.client.ReceiptCallback;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Records the publishing and consuming of a client in meters named {@code hadron.client.*}. */
+public final class MicrometerMetrics implements Interceptor {
+    private record PublishMeters(Timer published, Counter bytes) {}
+
+    private final MeterRegistry registry;
+    private final Map<String, PublishMeters> streams = new ConcurrentHashMap<>();
+
+    public MicrometerMetrics(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    @Override
+    public Publication publishing(String stream, Event event) {
+        PublishMeters meters =
+                streams.computeIfAbsent(
+                        stream,
+                        name ->
+                                new PublishMeters(
+                                        publishTimer(name, "ok"),
+                                        registry.counter(
+                                                "hadron.client.published.bytes", "stream", name)));
+        byte[] value = event.value();
+        int bytes = value == null ? 0 : value.length;
+        Timer.Sample sample = Timer.start(registry);
+        return new Publication(
+                event,
+                ReceiptCallback.of(
+                        stream,
+                        receipt -> {
+                            sample.stop(meters.published());
+                            meters.bytes().increment(bytes);
+                        },
+                        error -> sample.stop(publishTimer(stream, error.code().name()))));
+    }
+
+    private Timer publishTimer(String stream, String result) {
+        return registry.timer("hadron.client.publish", "stream", stream, "result", result);
+    }
+
+    @Override
+    public Handler handling(String stream, String group, Handler handler) {
+        Function<String, Timer> timer =
+                result ->
+                        registry.timer(
+                                "hadron.client.handle",
+                                "stream",
+                                stream,
+                                "group",
+                                group,
+                                "result",
+                                result);
+        Map<Class<?>, Timer> timers =
+                Map.of(
+                        Outcome.Ack.class,
+                        timer.apply("ack"),
+                        Outcome.RetryLater.class,
+                        timer.apply("retry"),
+                        Outcome.Reject.class,
+                        timer.apply("reject"));
+        Timer failed = timer.apply("exception");
+        return delivery -> {
+            Timer.Sample sample = Timer.start(registry);
+            Outcome outcome = null;
+            try {
+                outcome = handler.handle(delivery);
+                return outcome;
+            } finally {
+                sample.stop(
+                        outcome == null ? failed : timers.getOrDefault(outcome.getClass(), failed));
+            }
+        };
+    }
+
+    @Override
+    public void received(String stream, int messages) {
+        registry.counter("hadron.client.received", "stream", stream).increment(messages);
+    }
+}

@@ -1,0 +1,109 @@
+package io.hadron.client.observe;
+
+import io.hadron.client.Event;
+import io.hadron.client.Handler;
+import io.hadron.client.Interceptor;
+import io.hadron.client.Message;
+import io.hadron.client.ReceiptCallback;
+import io.hadron.proto.batch.RecordHeader;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.Scope;
+import io.opentelemetry.context.propagation.TextMapGetter;
+import io.opentelemetry.context.propagation.TextMapPropagator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a span for each published event and each call of a handler. The context travels in the
+ * headers.
+ */
+public final class OpenTelemetryTraces implements Interceptor {
+    private static final TextMapGetter<Message> HEADERS =
+            new TextMapGetter<>() {
+                @Override
+                @SuppressWarnings("deprecation") // older versions of the API call it
+                public Iterable<String> keys(Message message) {
+                    return message.headers().stream().map(RecordHeader::key).toList();
+                }
+
+                @Override
+                public @Nullable String get(@Nullable Message message, String name) {
+                    return message == null ? null : message.header(name);
+                }
+            };
+
+    private final Tracer tracer;
+    private final TextMapPropagator propagator;
+
+    public OpenTelemetryTraces(OpenTelemetry telemetry) {
+        tracer = telemetry.getTracer("io.hadron.client");
+        propagator = telemetry.getPropagators().getTextMapPropagator();
+    }
+
+    /**
+     * Returns the context in which a message was published, for consumers that poll and for
+     * readers.
+     */
+    public Context contextOf(Message message) {
+        return propagator.extract(Context.root(), message, HEADERS);
+    }
+
+    @Override
+    public Publication publishing(String stream, Event event) {
+        Span span = span("send", stream).setSpanKind(SpanKind.PRODUCER).startSpan();
+        Event[] traced = {event};
+        propagator.inject(
+                Context.current().with(span),
+                event,
+                (unused, name, value) -> traced[0] = traced[0].header(name, value));
+        return new Publication(
+                traced[0],
+                ReceiptCallback.of(
+                        stream,
+                        receipt -> at(span, receipt.partition(), receipt.offset()).end(),
+                        error -> failed(span, error).end()));
+    }
+
+    @Override
+    public Handler handling(String stream, String group, Handler handler) {
+        return delivery -> {
+            Context parent = contextOf(delivery);
+            Span span =
+                    span("process", stream)
+                            .setSpanKind(SpanKind.CONSUMER)
+                            .setParent(parent)
+                            .setAttribute("messaging.consumer.group.name", group)
+                            .startSpan();
+            try (Scope scope = parent.with(span).makeCurrent()) {
+                return handler.handle(delivery);
+            } catch (Exception | Error e) {
+                failed(span, e);
+                throw e;
+            } finally {
+                at(span, delivery.partition(), delivery.offset()).end();
+            }
+        };
+    }
+
+    private SpanBuilder span(String operation, String stream) {
+        return tracer.spanBuilder(operation + " " + stream)
+                .setAttribute("messaging.system", "hadron")
+                .setAttribute("messaging.operation.name", operation)
+                .setAttribute("messaging.operation.type", operation)
+                .setAttribute("messaging.destination.name", stream);
+    }
+
+    private static Span at(Span span, int partition, long offset) {
+        return span.setAttribute("messaging.destination.partition.id", Integer.toString(partition))
+                .setAttribute("messaging.hadron.offset", offset);
+    }
+
+    private static Span failed(Span span, Throwable error) {
+        return span.recordException(error).setStatus(StatusCode.ERROR);
+    }
+}
