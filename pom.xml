@@ -25,6 +25,7 @@
     <module>raft-controller</module>
     <module>server</module>
     <module>client-java</module>
+    <module>spring-boot-starter</module>
     <module>cli</module>
     <module>simulation</module>
     <module>bench</module>

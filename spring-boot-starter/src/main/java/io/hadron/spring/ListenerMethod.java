@@ -1,0 +1,75 @@
+package io.hadron.spring;
+
+import io.hadron.client.Codec;
+import io.hadron.client.Delivery;
+import io.hadron.client.Handler;
+import io.hadron.client.Message;
+import io.hadron.client.Outcome;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Calls one listener method. */
+final class ListenerMethod implements Handler {
+    private final Object bean;
+    private final Method method;
+    private final List<Function<Delivery, Object>> arguments = new ArrayList<>();
+
+    ListenerMethod(Object bean, Method declared, Function<Class<?>, Codec<?>> json) {
+        // A future would be acked before its work is done.
+        if (declared.getReturnType() != void.class
+                && !Outcome.class.isAssignableFrom(declared.getReturnType())) {
+            throw new IllegalStateException(
+                    "a @HadronListener must return void or Outcome: " + declared);
+        }
+        this.bean = bean;
+        this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
+        ReflectionUtils.makeAccessible(method);
+        for (Type parameter : declared.getGenericParameterTypes()) {
+            if (!(parameter instanceof Class<?> type)) {
+                throw new IllegalStateException(
+                        "a @HadronListener cannot take the generic type "
+                                + parameter
+                                + "; use an array or a record: "
+                                + declared);
+            }
+            arguments.add(argument(type, json));
+        }
+    }
+
+    private static Function<Delivery, Object> argument(
+            Class<?> type, Function<Class<?>, Codec<?>> json) {
+        if (type == Delivery.class || type == Message.class) {
+            return delivery -> delivery;
+        }
+        Codec<?> codec =
+                type == byte[].class
+                        ? Codec.<byte[]>of(bytes -> bytes, bytes -> bytes)
+                        : type == String.class ? Codec.text() : json.apply(type);
+        return delivery -> delivery.decode(codec);
+    }
+
+    @Override
+    public Outcome handle(Delivery delivery) throws Exception {
+        try {
+            Object result =
+                    method.invoke(
+                            bean,
+                            arguments.stream().map(argument -> argument.apply(delivery)).toArray());
+            return method.getReturnType() == void.class
+                    ? Outcome.ack()
+                    : (Outcome) Objects.requireNonNull(result, "the listener returned null");
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error fatal) {
+                throw fatal;
+            }
+            throw e.getCause() instanceof Exception thrown ? thrown : e;
+        }
+    }
+}

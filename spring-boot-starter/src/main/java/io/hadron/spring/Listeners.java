@@ -1,0 +1,136 @@
+package io.hadron.spring;
+
+import io.hadron.client.Codec;
+import io.hadron.client.GroupOptions;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.Handler;
+import io.hadron.client.Subscription;
+import io.hadron.client.SubscriptionBuilder;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+
+/** Subscribes the listener methods of all singleton beans while the application runs. */
+final class Listeners implements SmartLifecycle {
+    private static final List<String> MAPPERS =
+            List.of(
+                    "tools.jackson.databind.json.JsonMapper",
+                    "com.fasterxml.jackson.databind.ObjectMapper");
+
+    private final ApplicationContext context;
+    private final HadronClient client;
+    private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private volatile boolean running;
+
+    Listeners(ApplicationContext context, HadronClient client) {
+        this.context = context;
+        this.client = client;
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        failures.clear();
+        for (String name : context.getBeanNamesForType(Object.class, false, false)) {
+            Class<?> type = context.getType(name, false);
+            // An interface proxy hides the annotations of its target.
+            if (type != null && (Proxy.isProxyClass(type) || !annotated(type).isEmpty())) {
+                Object bean = context.getBean(name);
+                annotated(AopUtils.getTargetClass(bean))
+                        .forEach((method, listener) ->
+                                subscribe(listener, new ListenerMethod(bean, method, this::json)));
+            }
+        }
+    }
+
+    private static Map<Method, HadronListener> annotated(Class<?> type) {
+        // The framework's own beans may refer to optional classes that are missing.
+        if (type.getName().startsWith("org.springframework.")) {
+            return Map.of();
+        }
+        return MethodIntrospector.selectMethods(
+                type,
+                (MethodIntrospector.MetadataLookup<HadronListener>)
+                        method ->
+                                AnnotatedElementUtils.findMergedAnnotation(
+                                        method, HadronListener.class));
+    }
+
+    private Codec<?> json(Class<?> type) {
+        ClassLoader loader = context.getClassLoader();
+        for (String name : MAPPERS) {
+            Object mapper =
+                    ClassUtils.isPresent(name, loader)
+                            ? context.getBeanProvider(ClassUtils.resolveClassName(name, loader))
+                                    .getIfUnique()
+                            : null;
+            if (mapper != null) {
+                return Codec.json(type, mapper);
+            }
+        }
+        return Codec.json(type);
+    }
+
+    private void subscribe(HadronListener listener, Handler handler) {
+        String group = resolved(listener.group());
+        SubscriptionBuilder builder =
+                client.subscription(resolved(listener.stream()))
+                        .group(group)
+                        .maxInFlight(listener.maxInFlight());
+        if (listener.parallelism() != 0) {
+            builder.parallelism(listener.parallelism());
+        }
+        if (listener.createGroup()) {
+            GroupOptions options =
+                    GroupOptions.defaults().withMaxDeliveries(listener.maxDeliveries());
+            String letters = resolved(listener.deadLetter());
+            builder.createGroup(letters.isEmpty() ? options : options.withDeadLetter(letters));
+        }
+        Subscription subscription = builder.handle(handler);
+        subscriptions.add(subscription);
+        // The thread also keeps an application without a web server alive.
+        Thread watch = new Thread(() -> watch(group, subscription), "hadron-listener-" + group);
+        watch.setDaemon(false);
+        watch.start();
+    }
+
+    private void watch(String group, Subscription subscription) {
+        try {
+            subscription.await();
+        } catch (HadronException e) {
+            failures.add("the listener of " + group + " has ended: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private String resolved(String text) {
+        return context.getEnvironment().resolveRequiredPlaceholders(text);
+    }
+
+    List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    @Override
+    public void stop() {
+        subscriptions.forEach(Subscription::close);
+        subscriptions.clear();
+        running = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+}

@@ -1,0 +1,63 @@
+package io.hadron.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Starts without a broker. The check of the packages runs the example application against a real
+ * one.
+ */
+class StartTest {
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {
+        @HadronListener(stream = "${shop.stream:orders}", group = "billing")
+        void bill(String order) {}
+    }
+
+    static class Unfinished {
+        @HadronListener(stream = "orders", group = "later")
+        CompletableFuture<Void> bill(String order) {
+            return new CompletableFuture<>();
+        }
+    }
+
+    private static ConfigurableApplicationContext start(boolean lazy, Class<?>... beans) {
+        // Both versions of the health API are on this class path.
+        return SpringApplication.run(
+                beans,
+                new String[] {
+                    "--hadron.url=hadron://127.0.0.1:1",
+                    "--hadron.connect-timeout=200ms",
+                    "--hadron.request-timeout=200ms",
+                    "--hadron.lazy=" + lazy,
+                    "--management.health.hadron.enabled=false"
+                });
+    }
+
+    @Test
+    void aLazyApplicationStartsAndIsUnhealthy() {
+        try (var context = start(true, Application.class)) {
+            assertThat(context.getBean(HealthCheck.class).problems()).hasSize(1);
+        }
+    }
+
+    @Test
+    void anEagerApplicationNamesTheAddress() {
+        assertThatThrownBy(() -> start(false, Application.class))
+                .hasStackTraceContaining("127.0.0.1:1");
+    }
+
+    @Test
+    void aListenerThatReturnsBeforeItsWorkIsRefused() {
+        assertThatThrownBy(() -> start(true, Application.class, Unfinished.class))
+                .hasStackTraceContaining("must return void or Outcome");
+    }
+}
