@@ -241,19 +241,24 @@ final class EventJson {
         if (time == null || time.isNull() || time.text().equals("-1")) {
             return Event.NOW;
         }
-        if (time.text().matches("-?[0-9]+[a-z][0-9a-z]*")) {
-            return System.currentTimeMillis()
-                    - DurationText.parse(time.text().replace("-", "")).toMillis();
-        }
         // sub writes exact milliseconds, even for old records, so take the number as it is.
-        if (time.text().matches("[0-9]{9,10}[.][0-9]{1,9}")) {
-            return new BigDecimal(time.text()).movePointRight(3).longValue();
+        return fields.containsKey("offset") && time.text().matches("[0-9]{1,18}")
+                ? Long.parseLong(time.text())
+                : millis(time.text());
+    }
+
+    /** Parses a time of the input. Without a zone it is in UTC. */
+    static long millis(String time) {
+        if (time.matches("-?[0-9]+[a-z][0-9a-z]*")) {
+            return System.currentTimeMillis()
+                    - DurationText.parse(time.replace("-", "")).toMillis();
         }
-        if (!time.text().matches("[0-9]{1,18}")) {
-            return TimeText.parse(time.text(), ZoneOffset.UTC).toEpochMilli();
+        if (time.matches("[0-9]{9,10}[.][0-9]{1,9}")) {
+            return new BigDecimal(time).movePointRight(3).longValue();
         }
-        long number = Long.parseLong(time.text());
-        return fields.containsKey("offset") ? number : TimeText.epochMs(number);
+        return time.matches("[0-9]{1,18}")
+                ? TimeText.epochMs(Long.parseLong(time))
+                : TimeText.parse(time, ZoneOffset.UTC).toEpochMilli();
     }
 
     private static byte[] decode(String field, String text) {
@@ -264,7 +269,7 @@ final class EventJson {
         }
     }
 
-    private static byte[] utf8(String field, String text) {
+    static byte[] utf8(String field, String text) {
         try {
             var bytes = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
             byte[] exact = new byte[bytes.remaining()];

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,8 +55,7 @@ public final class PeekCommand extends CliCommand {
     @Option(names = "--last", paramLabel = "N", description = "Show the newest N records instead.")
     private @Nullable Integer last;
 
-    @Option(names = "--json-values", description = "Embed JSON values instead of quoting them.")
-    private boolean jsonValues;
+    @Mixin private RecordForm form = new RecordForm();
 
     /** The number of records that were left out, by their open transaction. */
     private final Map<String, Integer> undecided = new ConcurrentSkipListMap<>();
@@ -67,8 +67,8 @@ public final class PeekCommand extends CliCommand {
                     "--count must be at least 1, --last 1 to " + MOST_LAST, "hadron peek --help");
         }
         String name = session.stream(stream);
-        RecordJson json = new RecordJson(jsonValues);
-        try (RowStream rows = session.output().stream(RecordJson::line)) {
+
+        try (RowStream rows = form.open(session)) {
             if (last == null) {
                 StartAt start = Starts.parse(session, "--from", from);
                 Starts.check(session, "--from", start, name);
@@ -79,11 +79,11 @@ public final class PeekCommand extends CliCommand {
                         reader(session, name, start, undecided),
                         offsets,
                         message -> {
-                            rows.write(json.of(message));
+                            form.write(rows, message);
                             return rows.written() < count;
                         });
             } else {
-                newest(session, name, last).forEach(message -> rows.write(json.of(message)));
+                newest(session, name, last).forEach(message -> form.write(rows, message));
             }
         }
         undecided.forEach((id, records) ->

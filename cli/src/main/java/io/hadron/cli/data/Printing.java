@@ -22,7 +22,7 @@ final class Printing {
 
     private final Session session;
     private final StopSignal stop;
-    private final RecordJson json;
+    private final RecordForm form;
     private final RowStream rows;
     private final long count;
 
@@ -31,12 +31,12 @@ final class Printing {
      *
      * @param count number of records after which to end
      */
-    Printing(Session session, StopSignal stop, RecordJson json, long count) {
+    Printing(Session session, StopSignal stop, RecordForm form, RowStream rows, long count) {
         this.session = session;
         this.stop = stop;
-        this.json = json;
+        this.form = form;
         this.count = count;
-        this.rows = session.output().stream(RecordJson::line);
+        this.rows = rows;
     }
 
     long written() {
@@ -56,7 +56,7 @@ final class Printing {
                 Message message = reader.poll(POLL);
                 while (message != null) {
                     quiet.heard();
-                    rows.write(json.of(message));
+                    form.write(rows, message);
                     message = rows.written() < count ? reader.poll(NO_WAIT) : null;
                 }
                 rows.flush();
@@ -86,7 +86,7 @@ final class Printing {
                 if (!deliveries.isEmpty()) {
                     quiet.heard();
                     for (Delivery delivery : deliveries) {
-                        rows.write(json.of(delivery));
+                        form.write(rows, delivery);
                     }
                     rows.flush();
                     acks = deliveries.ackAllAsync();
@@ -114,7 +114,7 @@ final class Printing {
                 if (!out.awaitRead() && out.isAbandoned()) {
                     break;
                 }
-                rows.write(json.of(delivery));
+                form.write(rows, delivery);
                 rows.flush();
                 if (!out.awaitRead()) {
                     break;

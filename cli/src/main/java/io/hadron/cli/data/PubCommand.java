@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,11 +35,7 @@ public final class PubCommand extends CliCommand {
     @Parameters(index = "1..*", paramLabel = "VALUE", description = "Values, one record each.")
     private List<String> values = new ArrayList<>();
 
-    @Option(
-            names = {"-k", "--key"},
-            paramLabel = "KEY",
-            description = "Key of all records. Records with the same key keep their order.")
-    private @Nullable String key;
+    @Mixin private LineForm form = new LineForm();
 
     @Option(
             names = {"-H", "--header"},
@@ -52,12 +49,8 @@ public final class PubCommand extends CliCommand {
             description = "File with one record per line; - = standard input.")
     private @Nullable String file;
 
-    @Option(
-            names = "--ndjson",
-            description =
-                    "Lines are objects {\"key\":..., \"value\":..., \"headers\":{...}}, as sub"
-                            + " writes them.")
-    private boolean ndjson;
+    @Option(names = "--create", description = "Create the stream if it does not exist.")
+    private boolean create;
 
     @Option(
             names = "--acks",
@@ -92,6 +85,12 @@ public final class PubCommand extends CliCommand {
         if (file != null && !values.isEmpty()) {
             throw CommandFailure.usage("values and --file exclude each other", "use one of them");
         }
+        form.check();
+        if (form.isCsv() && !values.isEmpty()) {
+            throw CommandFailure.usage(
+                    "--csv reads a file or standard input",
+                    "name the file with --file " + values.getFirst());
+        }
         if (!compression.writable()) {
             throw CommandFailure.usage(
                     "compression " + compression + " can only be read", "use none, lz4 or zstd");
@@ -106,14 +105,14 @@ public final class PubCommand extends CliCommand {
         Input input = values.isEmpty() ? Input.open(session, file) : null;
         try (input) {
             HadronClient client = session.client();
+            if (create) {
+                MissingStream.create(session, name);
+            }
 
             EventSource source =
                     input == null
                             ? EventSource.of(utf8(values), value -> event(value, all))
-                            : EventSource.of(
-                                    new LineReader(input.text(), () -> longestLine(session, name)),
-                                    ndjson,
-                                    line -> event(checked(session, line), all));
+                            : lines(session, name, input, all);
             if (atomic) {
                 return new AtomicPublishing(session, name, source, quiet).run();
             }
@@ -122,6 +121,14 @@ public final class PubCommand extends CliCommand {
                 return new Publishing(session, publisher, source, quiet, total).run();
             }
         }
+    }
+
+    private EventSource lines(Session session, String name, Input input, List<RecordHeader> all) {
+        LineReader lines = new LineReader(input.text(), () -> longestLine(session, name));
+        return form.isCsv()
+                ? new CsvSource(lines, longestLine(session, name), row -> event(row, all))
+                : EventSource.of(
+                        lines, form.skipsBlank(), line -> event(checked(session, line), all));
     }
 
     /** Warns if the first line shows that the file is probably split in the wrong places. */
@@ -167,23 +174,11 @@ public final class PubCommand extends CliCommand {
     }
 
     private Event event(byte[] line, List<RecordHeader> more) {
-        Event event = ndjson ? EventJson.parse(text(line)) : Event.record((byte[]) null, line);
-        if (key != null) {
-            event = event.key(key);
-        }
+        Event event = form.event(line);
         for (RecordHeader header : more) {
             event = event.header(header.key(), header.value());
         }
         return event;
-    }
-
-    private static String text(byte[] line) {
-        String text = RecordJson.text(line);
-        if (text == null) {
-            throw new IllegalArgumentException(
-                    "not UTF-8 text; other bytes go as Base64, with valueEncoding: base64");
-        }
-        return text;
     }
 
     private static RecordHeader header(String text) {

@@ -1,24 +1,23 @@
 package io.hadron.cli.data;
 
+import io.hadron.cli.output.RowStream;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.StartAt;
-import io.hadron.client.admin.ChangeResult;
-import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Names;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "sub",
         description = {
-            "Print records until Ctrl-C, one JSON object per line.",
+            "Print records until Ctrl-C: as text on a terminal, else as JSON lines.",
             "With --group, consume as a member of that group and ack each record after its line is"
                     + " written. Without it, read without acks."
         })
@@ -61,8 +60,7 @@ public final class SubCommand extends CliCommand {
             description = "Name of this member in group describe.")
     private @Nullable String member;
 
-    @Option(names = "--json-values", description = "Embed JSON values instead of quoting them.")
-    private boolean jsonValues;
+    @Mixin private RecordForm form = new RecordForm();
 
     @Override
     protected int run(Session session) throws Exception {
@@ -81,15 +79,16 @@ public final class SubCommand extends CliCommand {
                             + " --to "
                             + from);
         }
+        RowStream rows = form.open(session);
         StartAt start = from == null ? null : Starts.parse(session, "--from", from);
         String name = session.stream(stream);
-        boolean created = create && createStream(session, name);
+        boolean created = create && MissingStream.create(session, name);
         if (start != null) {
             Starts.check(session, "--from", start, name);
         }
         // Close the signal handler last: the process may end in its close().
         try (StopSignal stop = new StopSignal()) {
-            Printing printing = new Printing(session, stop, new RecordJson(jsonValues), count);
+            Printing printing = new Printing(session, stop, form, rows, count);
             long missing =
                     group == null
                             ? read(session, printing, name, start, created)
@@ -131,6 +130,15 @@ public final class SubCommand extends CliCommand {
         }
         if (start != null) {
             builder.from(start);
+            if (!session.admin()
+                    .get("Group", session.ref("Stream", name).namespace(), groupName)
+                    .isEmpty()) {
+                session.say(
+                        "The group exists, so --from has no effect. To move it: hadron group seek "
+                                + groupName
+                                + " --to "
+                                + from);
+            }
         }
         if (create) {
             builder.createGroup();
@@ -139,24 +147,6 @@ public final class SubCommand extends CliCommand {
                 builder.open(),
                 batch,
                 "Consuming " + name + " as " + groupName + " (Ctrl-C ends) ...");
-    }
-
-    private boolean createStream(Session session, String name) {
-        int slash = name.indexOf('/');
-        ObjectRef ref =
-                new ObjectRef("Stream", name.substring(0, slash), name.substring(slash + 1));
-        if (!session.admin().get("Stream", ref.namespace(), ref.name()).isEmpty()) {
-            return false;
-        }
-        String yaml =
-                "kind: Stream\nmetadata: {namespace: \""
-                        + ref.namespace()
-                        + "\", name: \""
-                        + ref.name()
-                        + "\"}\n";
-        ChangeResult result = session.admin().apply(ChangeSet.of("--create", yaml));
-        session.say("Created stream " + name + ".");
-        return result.applied();
     }
 
     private int tooFew(Session session, long written) {

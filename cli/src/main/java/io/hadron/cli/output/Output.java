@@ -76,9 +76,12 @@ public final class Output {
         }
     }
 
-    /** Prints results one by one as they arrive. Default format: one JSON object per line. */
+    /**
+     * Prints results one by one as they arrive. Default: text on a terminal, otherwise one JSON
+     * object per line.
+     */
     public RowStream stream(Function<ObjectNode, String> text) {
-        return new RowStream(this, formatOr(Format.NDJSON), text);
+        return new RowStream(this, formatOr(terminal ? Format.TABLE : Format.NDJSON), text);
     }
 
     public void line(String text) {
@@ -87,8 +90,12 @@ public final class Output {
     }
 
     public void print(String text) {
+        print(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void print(byte[] bytes) {
         try {
-            out.write(text.getBytes(StandardCharsets.UTF_8));
+            out.write(bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,7 @@
 package io.hadron.cli.output;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -35,6 +36,12 @@ public final class RowStream implements AutoCloseable {
                 output.print("\n");
             }
         }
+        written++;
+    }
+
+    /** Writes one row that is formatted already. */
+    public void write(List<byte[]> parts) {
+        parts.forEach(output::print);
         written++;
     }
 

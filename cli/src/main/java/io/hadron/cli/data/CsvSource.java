@@ -1,0 +1,212 @@
+package io.hadron.cli.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.Json;
+import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.ExitCode;
+import io.hadron.client.Event;
+import java.io.IOException;
+import java.nio.CharBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads CSV with a header line, and turns each row into a JSON object. All values stay text.
+ *
+ * <p>It splits the rows itself. A CSV library reads ahead, which delays the rows of a pipe.
+ */
+final class CsvSource implements EventSource {
+    static final String NOT_UTF8 =
+            "not UTF-8 text; convert the file, for instance with iconv -f WINDOWS-1252 -t UTF-8";
+    private static final String SEPARATORS = ",;\t|";
+
+    private final LineReader lines;
+    private final int longestRow;
+    private final Function<byte[], Event> toEvent;
+    private char separator;
+    private List<String> columns = List.of();
+    private CharBuffer unread = CharBuffer.allocate(0);
+    private long position;
+    private long rowStart;
+
+    CsvSource(LineReader lines, int longestRow, Function<byte[], Event> toEvent) {
+        this.lines = lines;
+        this.longestRow = longestRow;
+        this.toEvent = toEvent;
+    }
+
+    @Override
+    public @Nullable Event next() {
+        try {
+            while (beginRow()) {
+                if (columns.isEmpty()) {
+                    readHeader();
+                    continue;
+                }
+                List<String> cells = cells();
+                // Spreadsheets write an empty row as separators.
+                if (!cells.stream().allMatch(String::isEmpty)) {
+                    return toEvent.apply(json(cells));
+                }
+            }
+            return null;
+        } catch (IOException | IllegalArgumentException e) {
+
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "line " + position + ": " + e.getMessage(),
+                    "correct it and publish again, with the header line",
+                    e);
+        }
+    }
+
+    /** Moves to the next line that is not blank. Returns false at the end. */
+    private boolean beginRow() throws IOException {
+        do {
+            position = lines.line() + 1;
+            rowStart = lines.consumed();
+            if (!readLine()) {
+                return false;
+            }
+        } while (unread.chars().allMatch(Character::isWhitespace));
+        return true;
+    }
+
+    private boolean readLine() throws IOException {
+        byte[] line = lines.next();
+        if (line == null) {
+            return false;
+        }
+        String text = RecordJson.text(line);
+        if (text == null || text.indexOf('\0') >= 0) {
+            throw new IOException(
+                    text == null
+                            ? NOT_UTF8
+                            : "a zero byte; convert UTF-16 with iconv -f UTF-16 -t UTF-8");
+        }
+        if (text.indexOf('\r') >= 0) {
+            throw new IOException(
+                    "a carriage return inside the line; tr '\\r' '\\n' converts such line ends");
+        }
+        if (lines.consumed() - rowStart > longestRow) {
+            throw new IOException(
+                    "the row is too long for a record; a closing quote may be missing");
+        }
+        unread = CharBuffer.wrap(text + "\n");
+        return true;
+    }
+
+    private void readHeader() throws IOException {
+        String first = unread.toString();
+        boolean declared = first.matches("sep=.\n"); // Excel's convention
+        if (declared && !beginRow()) {
+            return;
+        }
+        separator = declared ? first.charAt("sep=".length()) : separatorOf(first);
+        columns = cells().stream().map(String::strip).toList();
+        Set<String> seen = new HashSet<>();
+        for (String column : columns) {
+            if (!seen.add(column)) {
+                throw new IOException("the header has the column '" + column + "' twice");
+            }
+        }
+    }
+
+    private static char separatorOf(String header) {
+        String unquoted = header.replaceAll("\"[^\"]*\"", "");
+        int most =
+                SEPARATORS
+                        .chars()
+                        .boxed()
+                        .max(
+                                Comparator.comparingLong(separator ->
+                                        unquoted.chars().filter(c -> c == separator).count()))
+                        .orElseThrow();
+        return (char) most;
+    }
+
+    private List<String> cells() throws IOException {
+        List<String> cells = new ArrayList<>();
+        do {
+            cells.add(cell());
+        } while (unread.get() != '\n');
+        return cells;
+    }
+
+    /** Reads up to the separator or the end of the row. */
+    private String cell() throws IOException {
+        StringBuilder text = new StringBuilder();
+        while (!isAtCellEnd()) {
+            char next = unread.get();
+            if (next == '"' && text.chars().allMatch(c -> c == ' ')) {
+                return quoted();
+            }
+            text.append(next);
+        }
+        return text.toString();
+    }
+
+    private String quoted() throws IOException {
+        StringBuilder text = new StringBuilder();
+        while (unread.hasRemaining() || readLine()) {
+            char next = unread.get();
+            if (next == '"' && isAtCellEnd()) {
+                return text.toString();
+            }
+            if (next == '"' && unread.get() != '"') {
+                throw new IOException(
+                        "not CSV: text follows a closing quote; write a quote inside quotes twice");
+            }
+            text.append(next);
+        }
+        throw new IOException("not CSV: a closing quote is missing");
+    }
+
+    private boolean isAtCellEnd() {
+        return unread.charAt(0) == separator || unread.charAt(0) == '\n';
+    }
+
+    private byte[] json(List<String> cells) throws IOException {
+        if (cells.size() != columns.size()) {
+            throw new IOException(
+                    "the row has " + cells.size() + " columns, the header " + columns.size());
+        }
+        ObjectNode row = Json.object();
+        for (int i = 0; i < cells.size(); i++) {
+            row.put(columns.get(i), cells.get(i));
+        }
+        return Json.compact(row).getBytes(UTF_8);
+    }
+
+    @Override
+    public long position() {
+        return position;
+    }
+
+    @Override
+    public String unit() {
+        return "line";
+    }
+
+    @Override
+    public String record(long at) {
+        return "the record of line " + at;
+    }
+
+    @Override
+    public boolean hasBuffered() throws IOException {
+        return lines.hasBufferedText();
+    }
+
+    @Override
+    public long consumed() {
+        return lines.consumed();
+    }
+}

@@ -1,0 +1,158 @@
+package io.hadron.cli.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hadron.cli.session.CommandFailure;
+import io.hadron.client.Event;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that turn a line of the input into a record. */
+final class LineForm {
+    /** Numbers that are too small for a time since 1970, or that are a date without separators. */
+    private static final Pattern NO_EPOCH =
+            Pattern.compile("[0-9]{1,8}|20[0-9]{2}(0[1-9]|1[0-2])([0-9]{2}){2,4}");
+
+    private static final Pattern SLASHED_DATE = Pattern.compile("^([0-9]{4})/([0-9]{2})/");
+
+    @Option(
+            names = {"-k", "--key"},
+            paramLabel = "KEY",
+            description = "Key of all records. Records with the same key keep their order.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--key-field",
+            paramLabel = "NAME",
+            description =
+                    "Take the key from this JSON field or CSV column; a.b for a nested field.")
+    private @Nullable String keyField;
+
+    @Option(
+            names = "--key-separator",
+            paramLabel = "TEXT",
+            description = "Lines are a key, this text, and a value; \\t for a tab.")
+    private @Nullable String separator;
+
+    @Option(
+            names = "--time-field",
+            paramLabel = "NAME",
+            description =
+                    "Take the time from this JSON field or CSV column. Without a zone it is UTC.")
+    private @Nullable String timeField;
+
+    @Option(
+            names = "--csv",
+            description =
+                    "The input is CSV with a header line. Each row becomes a JSON object of texts.")
+    private boolean csv;
+
+    @Option(
+            names = "--ndjson",
+            description =
+                    "Lines are objects {\"key\":..., \"value\":..., \"headers\":{...}}, as sub writes them.")
+    private boolean ndjson;
+
+    void check() {
+        if (Stream.of(key, keyField, separator).filter(Objects::nonNull).count() > 1) {
+            throw CommandFailure.usage(
+                    "--key, --key-field and --key-separator exclude each other", "use one of them");
+        }
+        if ((csv && ndjson) || (separator != null && (csv || ndjson))) {
+            throw CommandFailure.usage(
+                    "--csv, --ndjson and --key-separator exclude each other", "use one of them");
+        }
+        if ("".equals(separator)) {
+            throw CommandFailure.usage(
+                    "--key-separator is empty", "for instance --key-separator :");
+        }
+    }
+
+    boolean isCsv() {
+        return csv;
+    }
+
+    /** Whether lines have a structure, so that a blank line is no record. */
+    boolean skipsBlank() {
+        return ndjson || separator != null || readsFields();
+    }
+
+    private boolean readsFields() {
+        return keyField != null || timeField != null;
+    }
+
+    Event event(byte[] line) {
+        Event event = parse(line);
+        if (key != null) {
+            event = event.key(key);
+        }
+        return readsFields() ? withFields(event) : event;
+    }
+
+    private Event parse(byte[] line) {
+        if (ndjson) {
+            return EventJson.parse(text(line));
+        }
+        if (separator != null) {
+            return split(line, separator);
+        }
+        boolean arrayElement =
+                readsFields()
+                        && line.length > 1
+                        && line[line.length - 2] == '}'
+                        && line[line.length - 1] == ',';
+        return Event.record(
+                (byte[]) null, arrayElement ? Arrays.copyOf(line, line.length - 1) : line);
+    }
+
+    private static Event split(byte[] line, String at) {
+        byte[] mark = at.replace("\\t", "\t").getBytes(UTF_8);
+        for (int i = 0; i + mark.length <= line.length; i++) {
+            if (Arrays.equals(line, i, i + mark.length, mark, 0, mark.length)) {
+                return Event.record(
+                        Arrays.copyOf(line, i),
+                        Arrays.copyOfRange(line, i + mark.length, line.length));
+            }
+        }
+        throw new IllegalArgumentException("the key separator '" + at + "' is missing");
+    }
+
+    private Event withFields(Event plain) {
+        String json = text(Objects.requireNonNullElse(plain.value(), new byte[0]));
+        Event event = plain;
+        if (keyField != null) {
+            String found = new JsonField(keyField).of(json);
+            event = event.key(found == null ? null : EventJson.utf8(keyField, found));
+        }
+        if (timeField != null) {
+            String time = String.valueOf(new JsonField(timeField).of(json)).strip();
+            if (NO_EPOCH.matcher(time).matches()) {
+                throw new IllegalArgumentException(
+                        "the field "
+                                + timeField
+                                + " is "
+                                + time
+                                + ", which does not look like seconds or milliseconds since 1970; write a date as 2026-01-31");
+            }
+            event =
+                    event.timestamp(
+                            EventJson.millis(SLASHED_DATE.matcher(time).replaceFirst("$1-$2-")));
+        }
+        return event;
+    }
+
+    private String text(byte[] line) {
+        String text = RecordJson.text(line);
+        if (text == null) {
+            throw new IllegalArgumentException(
+                    ndjson
+                            ? "not UTF-8 text; other bytes go as Base64, with valueEncoding: base64"
+                            : CsvSource.NOT_UTF8);
+        }
+        return text;
+    }
+}

@@ -1,0 +1,53 @@
+package io.hadron.cli.data;
+
+import io.hadron.cli.output.RowStream;
+import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.Session;
+import io.hadron.client.Message;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that choose how records are printed. */
+public final class RecordForm {
+    @Option(names = "--json-values", description = "Embed JSON values instead of quoting them.")
+    private boolean jsonValues;
+
+    @Option(names = "--values", description = "Print only the values, one per line.")
+    private boolean values;
+
+    @Option(
+            names = "--format",
+            paramLabel = "TEXT",
+            description =
+                    "Print this for each record, such as '%%k\\t%%v\\n': %%k key, %%v value, %%t stream, %%p partition, %%o offset, %%d or %%D time, %%a attempt, %%h{NAME} header.")
+    private @Nullable String format;
+
+    private @Nullable RecordTemplate template;
+
+    /** Checks the options, and returns the rows for {@link #write}. */
+    public RowStream open(Session session) {
+        if (values || format != null) {
+            if ((values && format != null) || jsonValues || session.options().format() != null) {
+                throw CommandFailure.usage(
+                        "--values and --format exclude each other, --json-values and -o",
+                        "use one of them");
+            }
+            // A group would ack messages of which nothing was printed.
+            if (format != null && !format.contains("%")) {
+                throw CommandFailure.usage(
+                        "--format " + format + " prints nothing of a record",
+                        "for instance --format '%k\\t%v\\n'; for JSON or YAML use -o");
+            }
+            template = new RecordTemplate(format == null ? "%v\n" : format);
+        }
+        return session.output().stream(RecordJson::line);
+    }
+
+    public void write(RowStream rows, Message message) {
+        if (template == null) {
+            rows.write(new RecordJson(jsonValues).of(message));
+        } else {
+            rows.write(template.fill(message));
+        }
+    }
+}
