@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             GroupCommand.ListGroups.class,
             GroupCommand.Describe.class,
+            NextCommand.class,
             GroupCommand.Seek.class,
             GroupCommand.Pause.class,
             GroupCommand.Resume.class,
