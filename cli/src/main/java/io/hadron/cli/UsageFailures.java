@@ -59,6 +59,12 @@ final class UsageFailures implements IParameterExceptionHandler {
     }
 
     private static String hint(CommandLine command, String word) {
+        boolean aboutStreams =
+                List.of("hadron", "stream", "group").contains(command.getCommandName());
+        String foreign = aboutStreams || word.startsWith("-") ? ForeignWords.hint(word) : "";
+        if (!foreign.isEmpty()) {
+            return foreign;
+        }
         List<String> known = new ArrayList<>();
         if (word.startsWith("-")) {
             int equals = word.indexOf('=');
