@@ -6,16 +6,20 @@ import io.hadron.client.admin.ChangeSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The options of {@code plan} and {@code apply}. */
 final class ChangeOptions {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE|DIR|-",
-            required = true,
             description = "File or directory of documents; - = standard input. May be repeated.")
     private List<String> files = new ArrayList<>();
+
+    @Parameters(paramLabel = "FILE", arity = "0..*", description = "The same as --file.")
+    private List<String> more = new ArrayList<>();
 
     @Option(
             names = "--branch",
@@ -43,6 +47,12 @@ final class ChangeOptions {
     private boolean takeOver;
 
     ChangeSet read(Session session) throws IOException {
+        List<String> all = Stream.concat(files.stream(), more.stream()).toList();
+        if (all.isEmpty()) {
+            throw CommandFailure.usage(
+                    "no documents are named",
+                    "name a file or a directory, or - for standard input, as an argument or with --file");
+        }
         if (revision < 0 || (revision > 0 && branch.isEmpty())) {
             throw CommandFailure.usage(
                     "--revision must be positive and needs --branch",
@@ -53,7 +63,7 @@ final class ChangeOptions {
                         .map(text -> ObjectNames.parse(session, text).toString())
                         .toList();
         ChangeSet changes =
-                ChangeSet.of(SourceFiles.read(session.env(), files))
+                ChangeSet.of(SourceFiles.read(session.env(), all))
                         .withNamespace(session.target().namespace())
                         .withAllowDataLoss(allowed)
                         .withBranch(branch, revision)

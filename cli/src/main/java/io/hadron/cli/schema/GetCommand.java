@@ -39,6 +39,12 @@ public final class GetCommand extends CliCommand {
             description = "Objects to show (default: all).")
     private List<String> words = new ArrayList<>();
 
+    static GetCommand ofKind(String kind) {
+        GetCommand command = new GetCommand();
+        command.words.add(kind);
+        return command;
+    }
+
     @Override
     protected int run(Session session) {
         boolean isList =
