@@ -1,0 +1,80 @@
+groups:
+  - name: hadron
+    rules:
+      - alert: HadronNodeDown
+        expr: up{job="hadron"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer. See hadron node list."
+
+      - alert: HadronDiskLow
+        expr: hadron_store_space{state=~"low|full"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is {{ $labels.state }}. Shorten a retention, or enlarge the disk."
+
+      - alert: HadronGroupsStopped
+        expr: hadron_groups_stopped > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Control groups have stopped on {{ $labels.instance }}. Its log has the reasons."
+
+      - alert: HadronErrors
+        expr: hadron_errors_total{code=~"STORAGE_DAMAGED|STORAGE_FAILED|INTERNAL"} > 0 unless hadron_errors_total == hadron_errors_total offset 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} answers with {{ $labels.code }}. Read its log."
+
+      - alert: HadronClockWrong
+        expr: abs(hadron_clock_ahead_seconds) > 60
+        labels: {severity: critical}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from the others. Retention depends on it."
+
+      - alert: HadronDamageFound
+        expr: increase(hadron_scrub_damaged_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found a damaged batch. Check its disk."
+
+      - alert: HadronPeerDown
+        expr: hadron_peer_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach node {{ $labels.peer }}."
+
+      - alert: HadronUnderReplicated
+        expr: hadron_replication_under_replicated > 0 or hadron_replication_lag_seconds > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Partitions of {{ $labels.instance }} lack a current replica. See hadron cluster status."
+
+      - alert: HadronStoreStalled
+        expr: hadron_store_stalled > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The store of {{ $labels.instance }} slows writers down. Its disk is too slow for the load."
+
+      - alert: HadronTransactionsUndecided
+        expr: hadron_transactions_undecided_long > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Readers on {{ $labels.instance }} wait for a transaction. See hadron tx list."
+
+      - alert: HadronGroupBehind
+        expr: max by (namespace, group) (hadron_group_lag_seconds) > 600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A group is behind. See hadron group describe {{ $labels.namespace }}/{{ $labels.group }}."
+
+      - alert: HadronDeadLetters
+        expr: sum by (namespace, stream) (increase(hadron_stream_dead_letters_total[15m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages of {{ $labels.stream }} were given up. See hadron dlq list."

@@ -1,0 +1,13 @@
+# List the admin port of every node. A node on another machine needs admin.host: 0.0.0.0.
+global:
+  scrape_interval: 15s
+
+rule_files: [alerts.yaml]
+
+scrape_configs:
+  - job_name: hadron
+    static_configs:
+      - targets: ["localhost:7480"]
+    # In Kubernetes, use this in place of static_configs:
+    #dns_sd_configs:
+    #  - names: [_admin._tcp.hadron.default.svc.cluster.local]
