@@ -5,11 +5,13 @@ import io.hadron.cli.session.Env;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Version;
+import io.hadron.cli.session.WarningLog;
 import io.hadron.core.model.DurationText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
@@ -20,6 +22,9 @@ public final class HadronCli {
 
     public static void main(String[] arguments) {
         Env env = Env.ofProcess();
+        WarningLog.install(env);
+        // Picocli would load JDBC and java.time for converters that no option uses.
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             int code = new FailureReport(env).print(failure);
             if (code == ExitCode.OUT_OF_MEMORY) {
@@ -38,8 +43,9 @@ public final class HadronCli {
 
     /** Runs one command. Returns its exit code. */
     public static int run(Env env, String... arguments) {
-        CommandLine command = commandLine(env);
-        int code = arguments.length == 0 ? command.execute("--help") : command.execute(arguments);
+        String[] words = arguments.length == 0 ? new String[] {"--help"} : arguments;
+        CommandLine command = commandLine(env, List.of(words));
+        int code = command.execute(words);
         try {
             command.getOut().flush();
             env.out().flush();
@@ -50,8 +56,14 @@ public final class HadronCli {
         return code;
     }
 
+    /** Returns the tree of all commands. */
     static CommandLine commandLine(Env env) {
+        return commandLine(env, List.of());
+    }
+
+    private static CommandLine commandLine(Env env, List<String> arguments) {
         CommandLine command = new CommandLine(new RootCommand(env));
+        CommandList.addTo(command, arguments);
         command.setOut(new PrintWriter(env.out(), false, StandardCharsets.UTF_8));
         command.setErr(new PrintWriter(env.err(), true, StandardCharsets.UTF_8));
         command.setCaseInsensitiveEnumValuesAllowed(true);

@@ -21,11 +21,11 @@ final class HelpText {
         GROUPS.put("Records", List.of("pub", "sub", "peek"));
         GROUPS.put(
                 "Streams and groups",
-                List.of("plan", "apply", "get", "describe", "delete", "wait", "lint"));
+                List.of("stream", "plan", "apply", "get", "describe", "delete", "wait", "lint"));
         GROUPS.put("Consuming", List.of("group", "dlq", "explain"));
         GROUPS.put(
                 "Operations", List.of("cluster", "node", "tx", "doctor", "context", "completion"));
-        GROUPS.put("Development", List.of("bench", "simulate", "harness", "test"));
+        GROUPS.put("Development", List.of("bench", "simulate", "harness", "test", "package"));
     }
 
     private HelpText() {}
@@ -34,7 +34,10 @@ final class HelpText {
     static void install(CommandLine root) {
         set(root);
         UsageMessageSpec usage = root.getCommandSpec().usageMessage();
-        usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpText::commands);
+        usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> commands());
+        usage.sectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "\nCommands:\n");
+        usage.customSynopsis("hadron [OPTIONS] [COMMAND]");
     }
 
     private static void set(CommandLine command) {
@@ -84,17 +87,13 @@ final class HelpText {
         return option.inherited() || help.commandSpec().parent() == null;
     }
 
-    private static String commands(Help help) {
-        Map<String, CommandLine> all = help.commandSpec().subcommands();
+    private static String commands() {
+
         StringBuilder out = new StringBuilder();
         GROUPS.forEach((title, names) -> {
             out.append("\n  ").append(title).append('\n');
             for (String name : names) {
-                CommandLine command = all.get(name);
-                if (command != null) {
-                    String[] lines = command.getCommandSpec().usageMessage().description();
-                    out.append(String.format("    %-12s%s%n", name, lines[0]));
-                }
+                out.append(String.format("    %-12s%s%n", name, CommandList.summary(name)));
             }
         });
         return out.toString();
@@ -107,9 +106,9 @@ final class HelpText {
         return """
 
         First steps:
-          ./hadron server dev
-          ./hadron sub orders --create
-          ./hadron pub orders '{"id":1}'
+          hadron server dev
+          hadron sub orders --create
+          hadron pub orders '{"id":1}'
         hadron COMMAND --help describes a command.
         """;
     }

@@ -1,67 +1,16 @@
 package io.hadron.cli;
 
-import io.hadron.cli.cluster.ClusterCommand;
-import io.hadron.cli.cluster.NodeCommand;
-import io.hadron.cli.data.PeekCommand;
-import io.hadron.cli.data.PubCommand;
-import io.hadron.cli.data.SubCommand;
-import io.hadron.cli.demo.DemoCommand;
-import io.hadron.cli.group.DlqCommand;
-import io.hadron.cli.group.ExplainCommand;
-import io.hadron.cli.group.GroupCommand;
 import io.hadron.cli.output.Format;
-import io.hadron.cli.schema.ApplyCommand;
-import io.hadron.cli.schema.DeleteCommand;
-import io.hadron.cli.schema.DescribeCommand;
-import io.hadron.cli.schema.GetCommand;
-import io.hadron.cli.schema.LintCommand;
-import io.hadron.cli.schema.PlanCommand;
-import io.hadron.cli.schema.WaitCommand;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.GlobalOptions;
-import io.hadron.cli.tools.CompletionCommand;
-import io.hadron.cli.tools.ContextCommand;
-import io.hadron.cli.tools.DoctorCommand;
-import io.hadron.cli.tools.LauncherCommands;
-import io.hadron.cli.transaction.TxCommand;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The root command: the options of all commands, and the list of commands. */
-@Command(
-        name = "hadron",
-        description = "Hadron, a distributed event-streaming broker.",
-        subcommands = {
-            DemoCommand.class,
-            PubCommand.class,
-            SubCommand.class,
-            PeekCommand.class,
-            PlanCommand.class,
-            ApplyCommand.class,
-            GetCommand.class,
-            DescribeCommand.class,
-            DeleteCommand.class,
-            WaitCommand.class,
-            LintCommand.class,
-            GroupCommand.class,
-            DlqCommand.class,
-            ExplainCommand.class,
-            TxCommand.class,
-            ClusterCommand.class,
-            NodeCommand.class,
-            DoctorCommand.class,
-            ContextCommand.class,
-            CompletionCommand.class,
-            LauncherCommands.Server.class,
-            LauncherCommands.Bench.class,
-            LauncherCommands.Simulate.class,
-            LauncherCommands.Harness.class,
-            LauncherCommands.Compat.class,
-            LauncherCommands.Test.class
-        })
+/** The root command: the options of all commands. */
+@Command(name = "hadron", description = "Hadron, a distributed event-streaming broker.")
 final class RootCommand implements GlobalOptions.Source {
     private final Env env;
 

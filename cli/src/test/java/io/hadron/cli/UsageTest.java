@@ -37,10 +37,13 @@ class UsageTest {
                         "completion",
                         "bench",
                         "simulate",
+                        "stream",
+                        "tx",
+                        "package",
                         "test")) {
             assertThat(help.out()).containsPattern("(?m)^    " + command + " +[A-Z]");
         }
-        for (String later : List.of("tx", "pipeline", "user", "token", "backup")) {
+        for (String later : List.of("pipeline", "user", "token", "backup")) {
             assertThat(help.out()).doesNotContainPattern("(?m)^    " + later + " ");
         }
     }

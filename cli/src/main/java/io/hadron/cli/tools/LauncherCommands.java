@@ -56,4 +56,10 @@ public final class LauncherCommands {
 
     @Command(name = "test", description = "Build and run the whole test suite.")
     public static final class Test extends Elsewhere {}
+
+    @Command(
+            name = "package",
+            description =
+                    "Build the archive, the Debian package, the image and the Maven repository.")
+    public static final class Release extends Elsewhere {}
 }
