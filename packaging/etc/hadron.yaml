@@ -1,0 +1,30 @@
+# One node that serves this machine only. All settings: docs/reference/config.md.
+
+node:
+  # The name stays with the data. Choose it before the first start.
+  id: node-1
+  data: /var/lib/hadron
+  # Set this to false after the first start: a missing mount is then an error, not a new node.
+  create: true
+
+# Clients. There are no users or TLS yet, so open the port only to a network that you trust.
+listen:
+  host: 127.0.0.1
+  port: 7400
+  # With host 0.0.0.0, name the host that clients connect to.
+  #advertisedHost: broker-1.example.org
+
+# HTTP: /health, /ready and /metrics.
+admin:
+  host: 127.0.0.1
+  port: 7480
+
+storage:
+  # always: a record is on disk before it is acknowledged.
+  sync: always
+
+# For a cluster, set these before the first start, and the secret in the file "environment".
+# The first node leaves out the line "cluster". See docs/guide/cluster.md.
+#peer: {host: 0.0.0.0, advertised: broker-2.example.org}
+#controller: {host: 0.0.0.0, advertised: broker-2.example.org}
+#cluster: {bootstrap: false, join: "broker-1.example.org:7400"}
