@@ -103,7 +103,8 @@ public final class ElectionWatch implements AutoCloseable {
      */
     public synchronized void seated(boolean voter) {
         seated = voter;
-        inside.get().pauseElections(!voter);
+        // The log may already hold newer members, without this node as a voter.
+inside.get().pauseElections(!voter || !isVoter());
     }
 
     /**
