@@ -1,5 +1,7 @@
 package io.hadron.raft.host;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import io.hadron.raft.ControllerConfig;
 import io.hadron.raft.ControllerConfig.Listen;
 import io.hadron.raft.ControllerStartException;
@@ -25,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The Raft server of this node, with checks of its port and its log. */
 public final class RaftHost implements Closeable {
-    private final Listen listen;
+    /** Longest wait for Ratis to begin closing itself. */
+private static final int OWN_CLOSE_MS = 2_000;
+
+private final CrcStateMachine machine; private final Listen listen;
     private final ControllerDirectory directory;
     private final RaftProperties properties;
     private final RaftServer server;
@@ -36,7 +41,7 @@ public final class RaftHost implements Closeable {
             ControllerConfig config, ControllerDirectory directory, CrcStateMachine machine)
             throws IOException {
         this.listen = config.listen();
-        this.directory = directory;
+        this.directory = directory; this.machine = machine;
         this.properties = RaftSettings.of(config, directory.raftDir(), directory.isAlone());
         RaftGroupId groupId = RaftGroupId.valueOf(config.identity().clusterId());
         String address = listen.address(listen.port());
@@ -176,6 +181,10 @@ public final class RaftHost implements Closeable {
 
     @Override
     public void close() throws IOException {
-        server.close();
+        // Ratis closes itself after a failed entry. An earlier close would wait forever for that entry.
+for (int ms = 0; ms < OWN_CLOSE_MS && machine.hasFailed() && isAlive(); ms++) { LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)); }
+server.close(); }
+
+private boolean isAlive() { try { return view.division().getInfo().isAlive(); } catch (RuntimeException notStarted) { return false; }
     }
 }

@@ -62,6 +62,7 @@ public final class CrcStateMachine extends BaseStateMachine {
 
     private volatile ImageServer.Applied applied;
     private volatile boolean closing;
+    private volatile boolean failed;
     private volatile Supplier<CompletableFuture<Void>> beforeFlush =
             () -> CompletableFuture.completedFuture(null);
     private boolean firstSeen;
@@ -282,7 +283,13 @@ public final class CrcStateMachine extends BaseStateMachine {
         return false;
     }
 
+    /** Whether applying has failed. */
+    public boolean hasFailed() {
+        return failed;
+    }
+
     private IllegalStateException fatal(Throwable failure) {
+        failed = true;
         events.fatal(failure);
         return new IllegalStateException("applying failed: " + failure, failure);
     }
