@@ -41,7 +41,10 @@ class PackagedJarIT {
 
     private static Path jar() throws IOException {
         try (Stream<Path> files = Files.list(testClasses().getParent())) {
-            return files.filter(f -> f.getFileName().toString().matches("hadron-client-java-.*jar"))
+            return files.filter(f ->
+                            f.getFileName()
+                                    .toString()
+                                    .matches("hadron-client-java-.*(?<!sources|javadoc)[.]jar"))
                     .findFirst()
                     .orElseThrow();
         }
