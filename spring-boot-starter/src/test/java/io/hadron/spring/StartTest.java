@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -15,8 +15,9 @@ import org.springframework.context.annotation.Configuration;
  * one.
  */
 class StartTest {
+    /** The class path mixes parts of both versions of Spring Boot, so their own beans stay out. */
     @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
+    @ImportAutoConfiguration(HadronAutoConfiguration.class)
     static class Application {
         @HadronListener(stream = "${shop.stream:orders}", group = "billing")
         void bill(String order) {}
