@@ -52,8 +52,7 @@ class GroupTest {
                         "outstanding",
                         "inFlight",
                         "waiting",
-                        "deadLettering",
-                        "lag",
+                        "deadLettering", "undecided", "locked", "lag",
                         "lagMs",
                         "complete",
                         "unanswered");
@@ -69,8 +68,7 @@ class GroupTest {
                         "outstanding",
                         "inFlight",
                         "waiting",
-                        "deadLettering",
-                        "deadLetterProblem",
+                        "deadLettering", "undecided", "locked", "deadLetterProblem",
                         "lag",
                         "lagMs",
                         "acked",
@@ -79,8 +77,7 @@ class GroupTest {
                         "rejected",
                         "skipped",
                         "epoch",
-                        "term",
-                        "members");
+                        "term", "transactions", "members");
     }
 
     @Test
