@@ -1,7 +1,10 @@
 package io.hadron.client;
 
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -118,13 +121,50 @@ public final class Event {
     }
 
     /**
-     * Sets the CloudEvents id. Without it, the publisher generates a unique id.
-     *
-     * @throws IllegalStateException if this is a plain record
+     * Sets the id, the header {@code ce_id}. An OutTable stream stores only one record with each
+     * id. A CloudEvent without an id gets a random one.
      */
     public Event id(String value) {
-        Attributes a = attributes("id");
+        Attributes a = attributes;
+        if (a == null) {
+            return replacingHeader(ReservedHeaders.ID, value);
+        }
         return with(new Attributes(a.type, value, a.source, a.subject, a.contentType));
+    }
+
+    /** Sets the id as a decimal number. See {@link #id(String)}. */
+    public Event id(long value) {
+        return id(Long.toString(value));
+    }
+
+    /**
+     * Keeps the event from consumer groups until this time. Readers without a group see it at once.
+     */
+    public Event deliverAt(Instant time) {
+        return replacingHeader(
+                ReservedHeaders.DELIVER_AT,
+                Long.toString(time.isBefore(Instant.EPOCH) ? 0 : time.toEpochMilli()));
+    }
+
+    /**
+     * As {@link #deliverAt}, with a delay that counts from this call.
+     *
+     * @throws IllegalArgumentException if the delay is negative
+     */
+    public Event deliverAfter(Duration delay) {
+        Checks.that(!delay.isNegative(), "delay is negative: " + delay);
+        return deliverAt(Instant.now().plus(delay));
+    }
+
+    private Event replacingHeader(String name, String text) {
+        List<RecordHeader> more = new ArrayList<>(headers.size() + 1);
+        for (int i = 0; i < headers.size(); i++) {
+            if (!headers.get(i).key().equals(name)) {
+                more.add(headers.get(i));
+            }
+        }
+        more.add(text(name, text));
+        return new Event(key, value, more, attributes, timestamp, partition);
     }
 
     /**

@@ -24,8 +24,8 @@ public record GroupOptions(
         /** Messages are processed in parallel. */
         NONE,
         /**
-         * Messages with the same key are processed one after the other. No released server supports
-         * this yet: creating the group fails.
+         * Messages with the same key are processed one after the other. A failing message holds up
+         * only its own key.
          */
         KEY
     }

@@ -55,6 +55,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     UNKNOWN_NAMESPACE,
                     UNKNOWN_OBJECT,
                     UNKNOWN_TRANSACTION,
+                    NOT_DELAYED,
                     GROUP_DELETED ->
                     new NotFound(fault, cause);
             case INVALID_DDL -> new InvalidDdl(fault, cause);
@@ -66,6 +67,8 @@ public abstract sealed class HadronException extends RuntimeException {
                     BATCH_TOO_LARGE,
                     INVALID_BATCH,
                     INVALID_TIMESTAMP,
+                    INVALID_ID,
+                    ID_TOO_OLD,
                     UNSUPPORTED_CODEC,
                     DECOMPRESSION_LIMIT,
                     TOO_MANY_CHANNELS,
@@ -80,6 +83,8 @@ public abstract sealed class HadronException extends RuntimeException {
                     TRANSACTION_EXPIRED,
                     TRANSACTION_ABORTED,
                     MESSAGE_LOCKED,
+                    DUPLICATE_ID,
+                    ID_IN_TRANSACTION,
                     STALE_PRODUCER ->
                     new Conflict(fault, cause);
             case OFFSET_OUT_OF_RANGE -> new OutOfRange(fault, cause);

@@ -1,8 +1,10 @@
 package io.hadron.ddl;
 
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Ordering;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
@@ -71,6 +73,14 @@ public final class DdlRenderer {
             fields.put("retention", retention);
         }
         fields.put("maxRecordSize", spec.maxRecordSize().toString());
+        Dedupe dedupe = spec.dedupe();
+        if (dedupe != null) {
+            Map<String, Object> ids = new LinkedHashMap<>();
+            ids.put("ids", dedupe.ids().text());
+            ids.put("horizon", DurationText.format(dedupe.horizon()));
+            ids.put("maxIds", dedupe.maxIds());
+            fields.put("dedupe", ids);
+        }
         return fields;
     }
 
@@ -82,6 +92,9 @@ public final class DdlRenderer {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("stream", spec.stream().value());
         fields.put("ordering", spec.ordering().text());
+        if (spec.ordering() == Ordering.KEY) {
+            fields.put("onFailure", spec.onFailure().text());
+        }
         fields.put("maxInFlight", delivery.maxInFlight());
         fields.put("maxDeliveries", delivery.maxDeliveries());
         fields.put("backoff", backoff);

@@ -4,6 +4,7 @@ import io.hadron.core.model.Backoff;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.StartPosition;
@@ -21,6 +22,13 @@ final class GroupFields {
             new LinkedHashSet<>(
                     List.of(OpenTransactions.SKIP.text(), OpenTransactions.WAIT.text()));
 
+    private static final Set<String> FAILURES =
+            new LinkedHashSet<>(
+                    List.of(
+                            OnFailure.HOLD.text(),
+                            OnFailure.SKIP.text(),
+                            OnFailure.DEAD_LETTER.text()));
+
     private GroupFields() {}
 
     /**
@@ -30,8 +38,9 @@ final class GroupFields {
     static Optional<GroupSpec> read(FieldReader spec) {
         spec.require("stream");
         Optional<ObjectName> stream = spec.parsed("stream", ObjectName::new);
-        Ordering ordering = ordering(spec);
-        DeliveryPolicy delivery = delivery(spec);
+        Ordering ordering = spec.word("ordering", Ordering::of, ORDERINGS).orElse(Ordering.NONE);
+        OnFailure onFailure = onFailure(spec, ordering);
+        DeliveryPolicy delivery = delivery(spec, ordering);
         Optional<ObjectName> deadLetter = spec.parsed("deadLetter", ObjectName::new);
         StartPosition start =
                 spec.parsed("start", StartPosition::parse).orElse(new StartPosition.First());
@@ -46,15 +55,18 @@ final class GroupFields {
                                         delivery,
                                         deadLetter.orElse(null),
                                         start,
-                                        open)));
+                                        open,
+                                        onFailure)));
     }
 
-    private static Ordering ordering(FieldReader spec) {
-        Ordering ordering = spec.word("ordering", Ordering::of, ORDERINGS).orElse(Ordering.NONE);
-        if (!ordering.available()) {
-            spec.notAvailable("ordering", "ordering: " + ordering.text());
+    private static OnFailure onFailure(FieldReader spec, Ordering ordering) {
+        OnFailure chosen = spec.word("onFailure", OnFailure::of, FAILURES).orElse(OnFailure.HOLD);
+        if (chosen != OnFailure.HOLD && ordering != Ordering.KEY && !spec.isWrong("ordering")) {
+            spec.problem("onFailure", chosen.text() + " needs ordering: key");
+        } else if (chosen == OnFailure.DEAD_LETTER && !spec.has("deadLetter")) {
+            spec.problem("onFailure", "deadLetter needs a stream in spec.deadLetter");
         }
-        return ordering;
+        return chosen;
     }
 
     private static OpenTransactions openTransactions(FieldReader spec) {
@@ -62,7 +74,7 @@ final class GroupFields {
                 .orElse(OpenTransactions.SKIP);
     }
 
-    private static DeliveryPolicy delivery(FieldReader spec) {
+    private static DeliveryPolicy delivery(FieldReader spec, Ordering ordering) {
         DeliveryPolicy plain = DeliveryPolicy.DEFAULT;
         int maxInFlight =
                 spec.integer("maxInFlight", 1, DeliveryPolicy.MAX_IN_FLIGHT)
@@ -72,7 +84,10 @@ final class GroupFields {
                         .orElse(plain.maxDeliveries());
         int maxOutstanding =
                 spec.integer("maxOutstanding", 1, DeliveryPolicy.MAX_OUTSTANDING)
-                        .orElse(plain.maxOutstanding());
+                        .orElse(
+                                ordering == Ordering.KEY
+                                        ? DeliveryPolicy.KEYED_OUTSTANDING
+                                        : plain.maxOutstanding());
         Backoff backoff = backoff(spec);
         Duration ackTimeout =
                 spec.duration("ackTimeout").filter(time -> isAckTimeout(spec, time)).orElse(null);

@@ -2,6 +2,7 @@ package io.hadron.ddl;
 
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
@@ -10,11 +11,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the spec of a Stream. */
 final class StreamFields {
     private static final Set<String> TYPES =
             new LinkedHashSet<>(List.of(StreamType.STANDARD.text(), StreamType.OUT_TABLE.text()));
+
+    private static final Set<String> ID_KINDS =
+            new LinkedHashSet<>(List.of(Dedupe.IdKind.INTEGER.text(), Dedupe.IdKind.TEXT.text()));
 
     private StreamFields() {}
 
@@ -24,12 +29,11 @@ final class StreamFields {
      */
     static Optional<StreamWish> read(FieldReader spec) {
         StreamType type = spec.word("type", StreamType::of, TYPES).orElse(StreamType.STANDARD);
-        if (!type.available()) {
-            spec.notAvailable("type", "streams of type " + type.text());
-            // Marks the fields of this type as known, so that they are not reported as unknown.
-            spec.mapping("dedupe").ignoreAll();
-        }
+        Dedupe dedupe = dedupe(spec, type);
         Optional<Integer> partitions = spec.integer("partitions", 1, StreamSpec.MAX_PARTITIONS);
+        if (dedupe != null && partitions.orElse(1) > 1) {
+            spec.problem("partitions", "an OutTable stream has one partition");
+        }
         Optional<Integer> replicas = spec.integer("replicas", 1, StreamSpec.MAX_REPLICAS);
         Retention retention = retention(spec.mapping("retention"));
         DataSize maxRecordSize =
@@ -41,7 +45,25 @@ final class StreamFields {
                         partitions.orElse(null),
                         replicas.orElse(null),
                         retention,
-                        maxRecordSize));
+                        maxRecordSize,
+                        dedupe));
+    }
+
+    private static @Nullable Dedupe dedupe(FieldReader spec, StreamType type) {
+        FieldReader fields = spec.mapping("dedupe");
+        if (type != StreamType.OUT_TABLE) {
+            // A misspelled type has its own problem.
+            if (spec.has("dedupe") && !spec.isWrong("type")) {
+                spec.problem("dedupe", "needs type: OutTable");
+            }
+            return null;
+        }
+        Dedupe plain = Dedupe.DEFAULT;
+        Dedupe.IdKind ids = fields.word("ids", Dedupe.IdKind::of, ID_KINDS).orElse(plain.ids());
+        Duration horizon = fields.duration("horizon").orElse(plain.horizon());
+        int maxIds = fields.integer("maxIds", 1, Dedupe.MAX_IDS).orElse(plain.maxIds());
+        fields.finish();
+        return fields.valid("horizon", () -> new Dedupe(ids, horizon, maxIds)).orElse(plain);
     }
 
     private static Retention retention(FieldReader fields) {

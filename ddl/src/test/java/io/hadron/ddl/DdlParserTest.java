@@ -220,12 +220,18 @@ class DdlParserTest {
     void whatIsKnownButNotThereYetIsSaidSo() {
         assertThat(codes("kind: Pipeline\nmetadata: {name: a}\nspec: {input: x}"))
                 .containsExactly(ProblemCode.NOT_AVAILABLE_YET);
-        assertThat(
-                        codes(
-                                "kind: Stream\nmetadata: {name: a}\nspec: {type: OutTable, dedupe: {horizon: 30d}}"))
-                .containsExactly(ProblemCode.NOT_AVAILABLE_YET);
-        assertThat(codes("kind: Group\nmetadata: {name: a}\nspec: {stream: s, ordering: key}"))
-                .containsExactly(ProblemCode.NOT_AVAILABLE_YET);
+    }
+
+    @Test
+    void dedupeNeedsAnOutTableAndOnFailureNeedsKeyOrder() {
+        String stream = "kind: Stream\nmetadata: {name: a}\nspec: ";
+        assertThat(codes(stream + "{type: OutTable, dedupe: {horizon: 30d}}")).isEmpty();
+        assertThat(codes(stream + "{dedupe: {horizon: 30d}}"))
+                .containsExactly(ProblemCode.INVALID_VALUE);
+        String group = "kind: Group\nmetadata: {name: a}\nspec: ";
+        assertThat(codes(group + "{stream: s, ordering: key, onFailure: skip}")).isEmpty();
+        assertThat(codes(group + "{stream: s, onFailure: skip}"))
+                .containsExactly(ProblemCode.INVALID_VALUE);
     }
 
     @Test

@@ -315,6 +315,30 @@ public enum ErrorCode {
             "The number of partitions changed after the client had chosen the partition of the"
                     + " record.",
             "None needed: clients choose the partition again."),
+    DUPLICATE_ID(
+            315,
+            false,
+            false,
+            "The OutTable stream has a record with this id, and the client cannot handle that.",
+            "Use a newer client: it reports a duplicate in the receipt."),
+    ID_TOO_OLD(
+            316,
+            false,
+            false,
+            "The id lies beyond the horizon of the OutTable stream, which may have stored it before.",
+            "Check whether the record was published; if not, publish it with a new id and time."),
+    ID_IN_TRANSACTION(
+            317,
+            true,
+            false,
+            "An open transaction holds a record with this id.",
+            "Try again when the transaction has ended; hadron tx list shows it."),
+    INVALID_ID(
+            318,
+            false,
+            false,
+            "The record lacks an id of the kind that the OutTable stream needs.",
+            "Set it with Event.id, pub --id or --id-field, or the field id of a line of JSON."),
 
     // 400-499: consumer groups
     STALE_DELIVERY(
@@ -342,6 +366,12 @@ public enum ErrorCode {
             false,
             "The consumer group has too many consumers on the partition.",
             "Close some consumers; a group may have 10,000 on one partition."),
+    NOT_DELAYED(
+            404,
+            false,
+            false,
+            "The message is not delayed in this group, or no longer.",
+            "hadron group delayed lists the delayed messages; hadron explain tells the state of any message."),
 
     // 500-599: transactions
     ROLLED_BACK(

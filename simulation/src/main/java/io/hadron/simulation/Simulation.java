@@ -15,6 +15,7 @@ import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
 import io.hadron.simulation.cluster.Nemesis;
 import io.hadron.simulation.cluster.Steward;
+import io.hadron.simulation.crc.Load;
 import io.hadron.simulation.crc.SimCrc;
 import io.hadron.simulation.crc.SimGroup;
 import io.hadron.simulation.history.History;
@@ -57,6 +58,7 @@ public final class Simulation {
     private final Steward steward;
     private final Nemesis nemesis;
     private @Nullable TransactionRun transactions;
+    private @Nullable OutTableRun table;
     private long events;
 
     private Simulation(SimulationOptions options) {
@@ -71,12 +73,7 @@ public final class Simulation {
                                 : mixture);
         this.cluster =
                 new Cluster(
-                        scheduler,
-                        faults,
-                        dice.split(),
-                        history,
-                        options.bug(),
-                        options.transactions());
+                        scheduler, faults, dice.split(), history, options.bug(), options.load());
         // Runs with planted bugs use random replica changes, which are harder than those of the
         // balancer. The balancer is useless if the run has no replica changes. Nodes can leave only
         // with a balancer.
@@ -155,6 +152,16 @@ public final class Simulation {
         if (options.transactions()) {
             transactions = new TransactionRun(cluster, scheduler, history, around, dice.split());
         }
+        if (options.load() == Load.OUT_TABLE) {
+            table =
+                    new OutTableRun(
+                            cluster,
+                            scheduler,
+                            history,
+                            around,
+                            dice.split(),
+                            faults.mixture().control().skewMs());
+        }
     }
 
     private boolean isSound() {
@@ -169,6 +176,9 @@ public final class Simulation {
                     machine.checkInvariants();
                 }
                 cluster.checkMemory();
+                if (table != null) {
+                    table.checkInvariants();
+                }
                 if (transactions != null) {
                     problems.addAll(transactions.problems());
                 }
@@ -192,6 +202,13 @@ public final class Simulation {
         operators.forEach(SimOperator::behave);
         if (transactions != null) {
             transactions.heal();
+        }
+        if (table != null) {
+            table.heal();
+            runUntil(table::isDoneButForTheFailingKey);
+            table.recoverKey();
+        }
+        if (transactions != null) {
             runUntil(this::isQuiet);
             transactions.readAgain();
         }
@@ -216,6 +233,7 @@ public final class Simulation {
                 && nemesis.isIdle()
                 && cluster.isSettled()
                 && (transactions == null || transactions.isQuiet())
+                && (table == null || table.isQuiet())
                 && machine.groups().stream().allMatch(group -> isDone(machine.status(group)));
     }
 
@@ -259,6 +277,9 @@ public final class Simulation {
                             steward.isIdle(),
                             nemesis.isIdle(),
                             cluster.isSettled()));
+            if (table != null) {
+                problems.add(table.unfinished());
+            }
             ConsumerMachine machine = machine();
             problems.add(
                     "groups: "
@@ -277,6 +298,9 @@ public final class Simulation {
         problems.addAll(new FinalRead(cluster, history).read());
         if (transactions != null) {
             transactions.finish();
+        }
+        if (table != null) {
+            table.finish();
         }
         long skew = 2 * faults.mixture().control().skewMs();
         new HistoryChecker(new Tolerance(0, 0, skew))

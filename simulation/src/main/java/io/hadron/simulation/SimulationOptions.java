@@ -1,5 +1,6 @@
 package io.hadron.simulation;
 
+import io.hadron.simulation.crc.Load;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.FaultKind;
 import java.util.EnumSet;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  * @param nodes number of nodes; 0 = random
  * @param clients maximum number of clients of each kind; 0 = random
  * @param without kinds of faults to leave out
- * @param transactions whether clients also move messages between streams in transactions
+ * @param load the clients of the run
  */
 public record SimulationOptions(
         long seed,
@@ -24,7 +25,7 @@ public record SimulationOptions(
         int nodes,
         int clients,
         Set<FaultKind> without,
-        boolean transactions) {
+        Load load) {
 
     public static final long DEFAULT_FAULTY_MS = 5_000;
 
@@ -38,11 +39,11 @@ public record SimulationOptions(
 
     public static SimulationOptions seed(long seed) {
         return new SimulationOptions(
-                seed, DEFAULT_FAULTY_MS, PlantedBug.NONE, 0, 0, Set.of(), false);
+                seed, DEFAULT_FAULTY_MS, PlantedBug.NONE, 0, 0, Set.of(), Load.PLAIN);
     }
 
     public SimulationOptions withSeed(long other) {
-        return new SimulationOptions(other, faultyMs, bug, nodes, clients, without, transactions);
+        return new SimulationOptions(other, faultyMs, bug, nodes, clients, without, load);
     }
 
     public SimulationOptions withBug(PlantedBug planted) {
@@ -53,29 +54,41 @@ public record SimulationOptions(
                 nodes,
                 clients,
                 without,
-                transactions || planted.needsTransactions());
+                load.atLeast(
+                        planted.needsOutTable()
+                                ? Load.OUT_TABLE
+                                : planted.needsTransactions() ? Load.TRANSACTIONS : Load.PLAIN));
     }
 
     public SimulationOptions withTransactions() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, true);
+        return new SimulationOptions(
+                seed, faultyMs, bug, nodes, clients, without, load.atLeast(Load.TRANSACTIONS));
+    }
+
+    public SimulationOptions withOutTable() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.OUT_TABLE);
+    }
+
+    public boolean transactions() {
+        return load != Load.PLAIN;
     }
 
     public SimulationOptions withNodes(int number) {
-        return new SimulationOptions(seed, faultyMs, bug, number, clients, without, transactions);
+        return new SimulationOptions(seed, faultyMs, bug, number, clients, without, load);
     }
 
     public SimulationOptions withClients(int number) {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, number, without, transactions);
+        return new SimulationOptions(seed, faultyMs, bug, nodes, number, without, load);
     }
 
     public SimulationOptions lasting(long millis) {
-        return new SimulationOptions(seed, millis, bug, nodes, clients, without, transactions);
+        return new SimulationOptions(seed, millis, bug, nodes, clients, without, load);
     }
 
     public SimulationOptions without(FaultKind kind) {
         var more = EnumSet.of(kind);
         more.addAll(without);
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, more, transactions);
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, more, load);
     }
 
     /** The command line that replays this run. */
@@ -84,7 +97,11 @@ public record SimulationOptions(
                 + seed
                 + (faultyMs == DEFAULT_FAULTY_MS ? "" : " --millis " + faultyMs)
                 + (bug == PlantedBug.NONE ? "" : " --bug " + bug)
-                + (transactions ? " --transactions" : "")
+                + switch (load) {
+                    case PLAIN -> "";
+                    case TRANSACTIONS -> " --transactions";
+                    case OUT_TABLE -> " --outbox";
+                }
                 + (nodes == 0 ? "" : " --nodes " + nodes)
                 + (clients == 0 ? "" : " --clients " + clients)
                 + (without.isEmpty() ? "" : " --without " + names());

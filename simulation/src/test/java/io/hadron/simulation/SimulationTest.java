@@ -77,12 +77,23 @@ class SimulationTest {
     }
 
     @Test
+    void everySeedWithAnOutTableHoldsEveryPromise() {
+        int threads = Runtime.getRuntime().availableProcessors();
+        var batch = SeedBatch.run(SimulationOptions.seed(FROM).withOutTable(), SEEDS / 10, threads);
+        assertThat(batch.allBad())
+                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
+                .isEmpty();
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 1; seed <= 20; seed++) {
             var options =
                     seed % 2 == 0
                             ? SimulationOptions.seed(seed)
-                            : SimulationOptions.seed(seed).withTransactions();
+                            : seed % 4 == 1
+                                    ? SimulationOptions.seed(seed).withTransactions()
+                                    : SimulationOptions.seed(seed).withOutTable();
             var first = Simulation.run(options);
             var second = Simulation.run(options);
             assertThat(second.history()).as("seed %d", seed).isEqualTo(first.history());

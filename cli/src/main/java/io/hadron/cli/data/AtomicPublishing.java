@@ -15,7 +15,7 @@ import java.time.Duration;
  * Publishes all records of a source in one transaction, and prints their receipts after the commit.
  */
 record AtomicPublishing(Session session, String stream, EventSource source, boolean quiet) {
-    int run() {
+    int run(Duplicates duplicates) {
         long start = System.nanoTime();
         Duration given = session.options().timeout();
         Committed committed;
@@ -24,6 +24,7 @@ record AtomicPublishing(Session session, String stream, EventSource source, bool
             add(transaction);
             committed = transaction.commit();
         }
+        committed.receipts().forEach(duplicates::count);
         int count = committed.receipts().size();
         if (quiet) {
             Publishing.summary(session, stream, count, (System.nanoTime() - start) / 1e9);

@@ -41,6 +41,7 @@ final class EventJson {
                     "value",
                     "headers",
                     "timestamp",
+                    "id",
                     "keyEncoding",
                     "valueEncoding",
                     VALUE_TEXT,
@@ -161,6 +162,13 @@ final class EventJson {
         Event event = Event.record(bytes("key"), value());
         for (RecordHeader header : inOrder()) {
             event = event.header(header.key(), header.value());
+        }
+        Part id = fields.get("id");
+        if (id != null && !id.isNull()) {
+            if (id.first().isStructStart()) {
+                throw new IllegalArgumentException("the field id must be a number or a text");
+            }
+            event = event.id(new String(utf8("id", id.text()), StandardCharsets.UTF_8));
         }
         long timestamp = timestamp();
         if (timestamp < Event.NOW) {

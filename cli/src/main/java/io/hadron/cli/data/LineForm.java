@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.client.Event;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -46,6 +47,25 @@ final class LineForm {
     private @Nullable String timeField;
 
     @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "Id of a single record. An OutTable stream stores each id once.")
+    private @Nullable String id;
+
+    @Option(
+            names = "--id-field",
+            paramLabel = "NAME",
+            description = "Take the id from this JSON field or CSV column.")
+    private @Nullable String idField;
+
+    @Option(
+            names = "--after",
+            paramLabel = "DURATION",
+            description =
+                    "Consumer groups get the records only after this delay, for instance 10m.")
+    private @Nullable Duration after;
+
+    @Option(
             names = "--csv",
             description =
                     "The input is CSV with a header line. Each row becomes a JSON object of texts.")
@@ -57,7 +77,14 @@ final class LineForm {
                     "Lines are objects {\"key\":..., \"value\":..., \"headers\":{...}}, as sub writes them.")
     private boolean ndjson;
 
-    void check() {
+    private boolean idUsed;
+
+    /** Checks the options, for this number of values on the command line. */
+    void check(int values) {
+        if (id != null && (idField != null || values > 1)) {
+            throw CommandFailure.usage(
+                    "--id names one record", "for several records, use --id-field or --ndjson");
+        }
         if (Stream.of(key, keyField, separator).filter(Objects::nonNull).count() > 1) {
             throw CommandFailure.usage(
                     "--key, --key-field and --key-separator exclude each other", "use one of them");
@@ -72,6 +99,10 @@ final class LineForm {
         }
     }
 
+    boolean setsIds() {
+        return id != null || idField != null;
+    }
+
     boolean isCsv() {
         return csv;
     }
@@ -82,13 +113,24 @@ final class LineForm {
     }
 
     private boolean readsFields() {
-        return keyField != null || timeField != null;
+        return keyField != null || timeField != null || idField != null;
     }
 
     Event event(byte[] line) {
         Event event = parse(line);
         if (key != null) {
             event = event.key(key);
+        }
+        if (id != null) {
+            if (idUsed) {
+                throw new IllegalArgumentException(
+                        "--id names one record; for several, use --id-field or --ndjson");
+            }
+            idUsed = true;
+            event = event.id(id);
+        }
+        if (after != null) {
+            event = event.deliverAfter(after);
         }
         return readsFields() ? withFields(event) : event;
     }
@@ -127,6 +169,14 @@ final class LineForm {
         if (keyField != null) {
             String found = new JsonField(keyField).of(json);
             event = event.key(found == null ? null : EventJson.utf8(keyField, found));
+        }
+        if (idField != null) {
+            String found = new JsonField(idField).of(json);
+            if (found == null) {
+                throw new IllegalArgumentException(
+                        "the field " + idField + " is null, which is no id");
+            }
+            event = event.id(found);
         }
         if (timeField != null) {
             String time = String.valueOf(new JsonField(timeField).of(json)).strip();

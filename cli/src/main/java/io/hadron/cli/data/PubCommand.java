@@ -11,6 +11,7 @@ import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,6 +79,7 @@ public final class PubCommand extends CliCommand {
                             + " --timeout limits it (default: 60s).")
     private boolean atomic;
 
+    private final Duplicates duplicates = new Duplicates();
     private boolean firstLine = true;
 
     @Override
@@ -85,7 +87,7 @@ public final class PubCommand extends CliCommand {
         if (file != null && !values.isEmpty()) {
             throw CommandFailure.usage("values and --file exclude each other", "use one of them");
         }
-        form.check();
+        form.check(values.size());
         if (form.isCsv() && !values.isEmpty()) {
             throw CommandFailure.usage(
                     "--csv reads a file or standard input",
@@ -104,7 +106,8 @@ public final class PubCommand extends CliCommand {
         String name = session.stream(stream);
         Input input = values.isEmpty() ? Input.open(session, file) : null;
         try (input) {
-            HadronClient client = session.client();
+            // A missing node is reported before any input is read.
+            HadronClient _ = session.client();
             if (create) {
                 MissingStream.create(session, name);
             }
@@ -113,13 +116,19 @@ public final class PubCommand extends CliCommand {
                     input == null
                             ? EventSource.of(utf8(values), value -> event(value, all))
                             : lines(session, name, input, all);
-            if (atomic) {
-                return new AtomicPublishing(session, name, source, quiet).run();
-            }
-            try (Publisher publisher = client.publisher(name, options(session))) {
-                long total = input == null ? -1 : input.total();
-                return new Publishing(session, publisher, source, quiet, total).run();
-            }
+            int exit =
+                    atomic
+                            ? new AtomicPublishing(session, name, source, quiet).run(duplicates)
+                            : publish(session, name, source, input == null ? -1 : input.total());
+            duplicates.report(session, name, form.setsIds());
+            return exit;
+        }
+    }
+
+    private int publish(Session session, String name, EventSource source, long totalBytes)
+            throws IOException, InterruptedException {
+        try (Publisher publisher = session.client().publisher(name, options(session))) {
+            return new Publishing(session, publisher, source, quiet, totalBytes, duplicates).run();
         }
     }
 
@@ -178,6 +187,7 @@ public final class PubCommand extends CliCommand {
         for (RecordHeader header : more) {
             event = event.header(header.key(), header.value());
         }
+        duplicates.sent(event);
         return event;
     }
 

@@ -34,6 +34,7 @@ final class Publishing {
     private @Nullable CommandFailure failure;
     private long failedAt = Long.MAX_VALUE;
     private long next = 1;
+    private final Duplicates duplicates;
     private final EventSource source;
     private final Unpublished unpublished;
 
@@ -42,7 +43,9 @@ final class Publishing {
             Publisher publisher,
             EventSource source,
             boolean quiet,
-            long totalBytes) {
+            long totalBytes,
+            Duplicates duplicates) {
+        this.duplicates = duplicates;
         this.session = session;
         this.publisher = publisher;
         this.source = source;
@@ -138,6 +141,7 @@ final class Publishing {
         HadronException error = slot.failure();
         if (receipt != null) {
             published++;
+            duplicates.count(receipt);
             progress.at(consumed, Column.count(published) + " records");
             if (!quiet) {
                 receipts.write(json(receipt));

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
             GroupCommand.ListGroups.class,
             GroupCommand.Describe.class,
             NextCommand.class,
+            DelayedCommand.class,
             GroupCommand.Seek.class,
             GroupCommand.Pause.class,
             GroupCommand.Resume.class,

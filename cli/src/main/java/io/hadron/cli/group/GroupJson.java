@@ -57,6 +57,8 @@ public final class GroupJson {
         sum(node, group, "deadLettering", g -> sum(g, p -> p.counts().deadLettering()));
         sum(node, group, "undecided", g -> sum(g, p -> p.counts().undecided()));
         sum(node, group, "locked", g -> sum(g, p -> p.counts().locked()));
+        sum(node, group, "delayed", g -> sum(g, p -> p.heldBack().delayed()));
+        sum(node, group, "behindKey", g -> sum(g, p -> p.heldBack().behindKey()));
         sum(node, group, "lag", GroupInfo::lag);
         sum(node, group, "lagMs", GroupInfo::lagMs);
         node.put("complete", group.isComplete());
@@ -147,6 +149,8 @@ public final class GroupJson {
                         .put("deadLettering", partition.counts().deadLettering())
                         .put("undecided", partition.counts().undecided())
                         .put("locked", partition.counts().locked())
+                        .put("delayed", partition.heldBack().delayed())
+                        .put("behindKey", partition.heldBack().behindKey())
                         .put("deadLetterProblem", partition.deadLetterProblem())
                         .put("lag", partition.lag())
                         .put("lagMs", partition.lagMs())
@@ -158,6 +162,15 @@ public final class GroupJson {
                         .put("epoch", partition.epoch())
                         .put("term", partition.term());
         partition.counts().transactions().forEach(node.putArray("transactions")::add);
+        ArrayNode keys = node.putArray("blockedKeys");
+        for (GroupInfo.BlockedKey key : partition.heldBack().keys()) {
+            keys.addObject()
+                    .put("key", key.key())
+                    .put("offset", key.offset())
+                    .put("behind", key.behind())
+                    .put("since", key.since().toString())
+                    .put("state", key.state());
+        }
         ArrayNode members = node.putArray("members");
         for (GroupInfo.Member member : partition.members()) {
             members.addObject()
@@ -187,6 +200,7 @@ public final class GroupJson {
                 + (deadLetter.isEmpty() ? "none kept" : "to " + deadLetter)
                 + stuck(rows)
                 + transactions(group)
+                + heldBack(group)
                 + "\n\n"
                 + PARTITIONS.render(rows);
     }
@@ -213,6 +227,34 @@ public final class GroupJson {
                         .append(partition.path("partition").asInt())
                         .append(" wait: ")
                         .append(problem);
+            }
+        }
+        return text.toString();
+    }
+
+    private static String heldBack(JsonNode group) {
+        StringBuilder text = new StringBuilder();
+        if (group.path("delayed").asLong() > 0) {
+            text.append("\n  delayed: ")
+                    .append(count(group.path("delayed")))
+                    .append(" messages; hadron group delayed lists them");
+        }
+        if (group.path("behindKey").asLong() > 0) {
+            text.append("\n  behind their key: ")
+                    .append(count(group.path("behindKey")))
+                    .append(" messages");
+        }
+        for (JsonNode partition : group.path("partitions")) {
+            for (JsonNode key : partition.path("blockedKeys")) {
+                text.append(
+                        "\n    key %s: %s waiting since %s for %s/%s (%s)"
+                                .formatted(
+                                        key.path("key").asText(),
+                                        count(key.path("behind")),
+                                        key.path("since").asText(),
+                                        partition.path("partition").asText(),
+                                        key.path("offset").asText(),
+                                        key.path("state").asText()));
             }
         }
         return text.toString();

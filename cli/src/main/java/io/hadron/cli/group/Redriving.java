@@ -12,6 +12,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.Receipt;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.StreamMetadata;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordHeader;
 import java.time.Duration;
@@ -46,6 +47,7 @@ final class Redriving {
     private final Originals originals;
     private final SentBefore sentBefore;
     private final TreeMap<String, Publisher> publishers = new TreeMap<>();
+    private final TreeMap<String, Boolean> outTables = new TreeMap<>();
     private final TreeMap<String, String> goneStreams = new TreeMap<>();
 
     /** Letters that cannot be sent now, with the reason. */
@@ -176,6 +178,11 @@ final class Redriving {
                     "it does not contain the whole record, and the original no longer exists");
         }
         try {
+            if (outTables.computeIfAbsent(stream, this::isOutTable)) {
+                throw refused(
+                        stream
+                                + " is an OutTable, and would drop the letter if it knows its id; choose another stream with --to, or move the group back with group seek");
+            }
             if (letter.attempt() > 1
                     && sentBefore.contains(
                             stream, nameOf(letter), DeadLetters.originalTimestamp(letter))) {
@@ -188,6 +195,11 @@ final class Redriving {
             goneStreams.put(stream, e.fault().message());
             throw e;
         }
+    }
+
+    private boolean isOutTable(String stream) {
+        return session.admin().metadata(List.of(stream)).stream()
+                .anyMatch(StreamMetadata::outTable);
     }
 
     private static HadronException refused(String why) {

@@ -14,6 +14,7 @@ import io.hadron.cli.session.Session;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectRef;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -77,6 +78,13 @@ public final class DescribeCommand extends CliCommand {
                     .put("lowMark", partition.lowMark())
                     .put("committedEnd", partition.committedEnd())
                     .put("sizeBytes", partition.sizeBytes());
+            ObjectDescription.Ids ids = partition.ids();
+            if (ids != null) {
+                status.putObject("ids")
+                        .put("entries", ids.entries())
+                        .put("bytes", ids.bytes())
+                        .put("floor", ids.floor());
+            }
         }
         return description.partitions().isEmpty() ? Json.object() : status;
     }
@@ -107,9 +115,29 @@ public final class DescribeCommand extends CliCommand {
         } else if (status.path("partitions").isArray()) {
             List<JsonNode> rows = new ArrayList<>();
             status.path("partitions").forEach(rows::add);
-            out.append('\n').append(PARTITIONS.render(rows));
+            out.append(horizon(node)).append('\n').append(PARTITIONS.render(rows));
         }
         return out.toString();
+    }
+
+    /** Returns the line that tells how far back an OutTable stream knows its ids. */
+    private static String horizon(JsonNode stream) {
+        JsonNode ids = stream.path("status").path("ids");
+        if (ids.isMissingNode()) {
+            return "";
+        }
+        boolean integers =
+                stream.path("spec").path("dedupe").path("ids").asText().equals("integer");
+        long floor = ids.path("floor").asLong();
+        String forgotten =
+                integers
+                        ? "ids below " + floor
+                        : "unknown ids of records before " + Instant.ofEpochMilli(floor);
+        return "  remembered: "
+                + Column.count(ids.path("entries").asLong())
+                + (integers ? " runs of ids; " : " ids; ")
+                + (floor == 0 ? "none forgotten yet" : forgotten + " are too old")
+                + "\n";
     }
 
     private static void fields(StringBuilder out, JsonNode fields, String prefix) {

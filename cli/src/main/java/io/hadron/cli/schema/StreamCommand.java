@@ -9,6 +9,7 @@ import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.StreamOptions;
+import io.hadron.core.model.Dedupe;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,6 +51,12 @@ public final class StreamCommand {
         private @Nullable Duration retention;
 
         @Option(
+                names = "--out-table",
+                paramLabel = "integer|text",
+                description = "Create an OutTable stream, which stores each id of this kind once.")
+        private Dedupe.@Nullable IdKind ids;
+
+        @Option(
                 names = "--dry-run",
                 description =
                         "Only show the change. With -o yaml, print the document for apply; that needs no node.")
@@ -66,6 +73,13 @@ public final class StreamCommand {
                                     0,
                                     0)
                             .document(ref.namespace(), ref.name());
+            if (ids != null) {
+                document +=
+                        (document.contains("\nspec:\n") ? "" : "spec:\n")
+                                + "  type: OutTable\n  dedupe:\n    ids: "
+                                + ids.text()
+                                + "\n";
+            }
             if (dryRun && session.output().format() == Format.YAML) {
                 session.output().print(document);
                 return ExitCode.OK;

@@ -52,7 +52,12 @@ class GroupTest {
                         "outstanding",
                         "inFlight",
                         "waiting",
-                        "deadLettering", "undecided", "locked", "lag",
+                        "deadLettering",
+                        "undecided",
+                        "locked",
+                        "delayed",
+                        "behindKey",
+                        "lag",
                         "lagMs",
                         "complete",
                         "unanswered");
@@ -68,7 +73,12 @@ class GroupTest {
                         "outstanding",
                         "inFlight",
                         "waiting",
-                        "deadLettering", "undecided", "locked", "deadLetterProblem",
+                        "deadLettering",
+                        "undecided",
+                        "locked",
+                        "delayed",
+                        "behindKey",
+                        "deadLetterProblem",
                         "lag",
                         "lagMs",
                         "acked",
@@ -77,7 +87,10 @@ class GroupTest {
                         "rejected",
                         "skipped",
                         "epoch",
-                        "term", "transactions", "members");
+                        "term",
+                        "transactions",
+                        "blockedKeys",
+                        "members");
     }
 
     @Test

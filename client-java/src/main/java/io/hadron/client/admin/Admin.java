@@ -255,4 +255,24 @@ public interface Admin {
     default TransactionInfo abortTransaction(String id) {
         throw new UnsupportedOperationException("this Admin knows no transactions");
     }
+
+    /**
+     * Lists the delayed messages of a group, by partition and offset. The broker reads the records
+     * that the group has not reached, so this takes long if the group lags far behind.
+     *
+     * @param limit the most messages to return
+     * @throws HadronException.NotFound if the group does not exist
+     */
+    default List<DelayedMessage> delayed(String group, int limit) {
+        throw new UnsupportedOperationException("this Admin knows no delays");
+    }
+
+    /**
+     * Finishes a delayed message in one group without delivering it. Other groups still get it.
+     *
+     * @throws HadronException.NotFound if the group does not exist, or the message is not delayed
+     */
+    default void cancelDelayed(String group, int partition, long offset) {
+        throw new UnsupportedOperationException("this Admin knows no delays");
+    }
 }

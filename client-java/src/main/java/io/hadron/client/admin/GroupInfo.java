@@ -1,6 +1,7 @@
 package io.hadron.client.admin;
 
 import io.hadron.proto.ErrorCode;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -85,11 +86,63 @@ public record GroupInfo(
             long epoch,
             long term,
             List<Member> members,
-            String deadLetterProblem) {
+            String deadLetterProblem,
+            HeldBack heldBack) {
         public Partition {
             members = List.copyOf(members);
         }
+
+        /** A partition in which no message waits for its key or its time. */
+        public Partition(
+                int index,
+                Offsets offsets,
+                Counts counts,
+                Totals totals,
+                long lag,
+                long lagMs,
+                long epoch,
+                long term,
+                List<Member> members,
+                String deadLetterProblem) {
+            this(
+                    index,
+                    offsets,
+                    counts,
+                    totals,
+                    lag,
+                    lagMs,
+                    epoch,
+                    term,
+                    members,
+                    deadLetterProblem,
+                    new HeldBack(0, 0, List.of()));
+        }
     }
+
+    /**
+     * The messages that wait for their time or for their key.
+     *
+     * @param delayed messages that the group has reached, and that are not due; they count neither
+     *     as outstanding nor as lag
+     * @param behindKey outstanding messages that wait for an earlier one of their key
+     * @param keys up to three keys that wait for the oldest messages
+     */
+    public record HeldBack(long delayed, long behindKey, List<BlockedKey> keys) {
+        public HeldBack {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /**
+     * A key whose messages wait for an earlier one.
+     *
+     * @param key for display: shortened, and in hexadecimal if it is not text
+     * @param offset the message that the others wait for
+     * @param behind the number of messages that wait
+     * @param since the time since which the oldest of them waits
+     * @param state the state of the awaited message, for display
+     */
+    public record BlockedKey(String key, long offset, long behind, Instant since, String state) {}
 
     /**
      * Positions of a consumer group in a partition.

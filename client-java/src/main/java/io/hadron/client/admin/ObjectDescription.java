@@ -1,6 +1,7 @@
 package io.hadron.client.admin;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A schema object and its state.
@@ -23,6 +24,7 @@ public record ObjectDescription(ObjectInfo object, List<PartitionStatus> partiti
      * @param lowMark first offset still available
      * @param committedEnd offset after the last committed record
      * @param sizeBytes size of the record batches in bytes, before compression by the storage
+     * @param ids null unless the stream is an OutTable
      */
     public record PartitionStatus(
             int index,
@@ -31,5 +33,28 @@ public record ObjectDescription(ObjectInfo object, List<PartitionStatus> partiti
             boolean serving,
             long lowMark,
             long committedEnd,
-            long sizeBytes) {}
+            long sizeBytes,
+            @Nullable Ids ids) {
+        /** A partition of a stream that is no OutTable. */
+        public PartitionStatus(
+                int index,
+                String leader,
+                long term,
+                boolean serving,
+                long lowMark,
+                long committedEnd,
+                long sizeBytes) {
+            this(index, leader, term, serving, lowMark, committedEnd, sizeBytes, null);
+        }
+    }
+
+    /**
+     * The ids that an OutTable stream remembers.
+     *
+     * @param entries ids, or runs of consecutive integers; {@code maxIds} limits them
+     * @param bytes size of the index in memory
+     * @param floor unknown integer ids below this number are refused, and so are unknown text ids
+     *     with a timestamp before it, in milliseconds since 1970; 0 = nothing is forgotten
+     */
+    public record Ids(long entries, long bytes, long floor) {}
 }

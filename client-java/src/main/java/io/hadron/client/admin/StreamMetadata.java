@@ -10,15 +10,27 @@ import java.util.List;
  * @param id unique id of the stream
  * @param maxRecordBytes largest record that the stream accepts, in bytes; 0 = no limit
  * @param partitions the partitions, by index
+ * @param outTable whether the stream stores one record for each id
  */
 public record StreamMetadata(
         String namespace,
         String name,
         long id,
         int maxRecordBytes,
-        List<PartitionMetadata> partitions) {
+        List<PartitionMetadata> partitions,
+        boolean outTable) {
     public StreamMetadata {
         partitions = List.copyOf(partitions);
+    }
+
+    /** A stream that is no OutTable. */
+    public StreamMetadata(
+            String namespace,
+            String name,
+            long id,
+            int maxRecordBytes,
+            List<PartitionMetadata> partitions) {
+        this(namespace, name, id, maxRecordBytes, partitions, false);
     }
 
     /**

@@ -150,6 +150,10 @@ public final class ChannelTable {
                     Failures.of(ErrorCode.INTERNAL, "member " + exists.member() + " joined twice");
             case ConsumerOutcome.OffsetOutOfRange range ->
                     Failures.outOfRange(range.offset(), range.lowMark(), range.committedEnd());
+            case ConsumerOutcome.NotDelayed message ->
+                    Failures.of(
+                            ErrorCode.NOT_DELAYED,
+                            "offset " + message.offset() + " is not delayed");
             case ConsumerOutcome.LimitExceeded limit ->
                     Failures.of(
                             ErrorCode.LIMIT_EXCEEDED, limit.what() + ": at most " + limit.limit());

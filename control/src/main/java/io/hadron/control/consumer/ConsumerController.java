@@ -119,6 +119,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
                         directory.skipped(partition.place(), skipped);
                 case ConsumerEffect.CommitApplied commit ->
                         participant.applied(commit.transaction());
+                case ConsumerEffect.Barrier _ -> {}
+                case ConsumerEffect.LanesMoved moved ->
+                        leader.step(
+                                new ConsumerInput.LanesCommitted(
+                                        moved.group(), moved.promotions()));
                 case ConsumerEffect.CreditChanged change -> channels.changeCredit(change);
                 case ConsumerEffect.EpochStarted epoch -> pump.forget(epoch.group());
                 case ConsumerEffect.MemberDismissed dismissed ->

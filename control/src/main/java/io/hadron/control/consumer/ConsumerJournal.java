@@ -187,7 +187,7 @@ final class ConsumerJournal {
     /** False if the batch contradicts the machine's state. */
     private boolean replay(StoredBatch batch) {
         try {
-            RecordReader.ofThread().replay(batch, machine);
+            RecordReader.replay(batch, machine);
         } catch (RuntimeException e) { // bad records must stop this machine only, not the shard
             lose(StopReason.CONTRADICTED, e);
             return false;

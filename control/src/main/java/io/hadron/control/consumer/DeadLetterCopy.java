@@ -13,6 +13,7 @@ import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.ReservedHeaders;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -145,6 +146,8 @@ record DeadLetterCopy(
         List<RecordHeader> headers = new ArrayList<>();
         if (original != null && cut == Cut.NOTHING) {
             headers.addAll(original.headers());
+            // The delay is over.
+            headers.removeIf(header -> header.key().equals(ReservedHeaders.DELIVER_AT));
         }
         headers.add(text(STREAM, place.name().toString()));
         headers.add(text(PARTITION, Integer.toString(place.index())));

@@ -7,6 +7,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.DeliveryPlan;
 import io.hadron.core.consumer.HeadLimit;
+import io.hadron.core.consumer.ScreenedBatches;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.Intent;
 import io.hadron.proto.ErrorCode;
@@ -30,6 +31,12 @@ final class DeliveryPump {
     private final Map<ObjectId, HeldBatches> held = new TreeMap<>();
     private boolean paused;
 
+    /**
+     * The records that this run has screened. Screening spends no credit, so it needs its own
+     * limit.
+     */
+    private int screened;
+
     DeliveryPump(
             LeadingMachine leader,
             StreamController partition,
@@ -52,17 +59,23 @@ final class DeliveryPump {
     /** Hands out all messages that are in memory, and starts reads from disk for the others. */
     void run() {
         DeliveryPlan plan;
+        screened = 0;
         while (!paused
                 && leader.isLeading()
                 && !channels.isEmpty()
                 && (plan = leader.plan(MAX_RECORDS, limit)) != null) {
             serve(plan);
+            if (screened >= MAX_RECORDS) {
+                leader.wake();
+                return;
+            }
         }
     }
 
     private void serve(DeliveryPlan plan) {
         Intent undecided = partition.intents().undecidedAt(plan.ranges().first());
-        if (undecided != null) {
+        // A group that is ordered by key must read the keys of new records before it parks them.
+        if (undecided != null && !(plan.fresh() && leader.machine().needsKeys(plan))) {
             leader.park(plan, undecided.to());
             return;
         }
@@ -129,6 +142,14 @@ final class DeliveryPump {
 
     private void deliver(DeliveryPlan plan, List<StoredBatch> batches) {
         channels.learnRecordSize(batches);
+        if (leader.machine().needsKeys(plan) || RecordScreen.hasDelays(batches)) {
+            ScreenedBatches read = RecordScreen.of(plan, batches, partition.intents());
+            screened += read.records().size();
+            if (leader.screen(plan, read)) {
+                batches.forEach(batch -> batch.payload().release());
+                return;
+            }
+        }
         DeliverySelection selection = DeliverySelection.of(plan, batches, partition.intents());
         if (!leader.deliver(plan, selection)) {
             return;

@@ -5,10 +5,12 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerOutcome;
 import io.hadron.core.consumer.GroupCounters;
+import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.consumer.MemberStatus;
 import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.ErrorCode;
@@ -19,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Operations of administrators on a group's part of one partition. On the partition's shard, while
@@ -67,17 +70,13 @@ public final class GroupOperations {
      */
     public static void figures(
             ConsumerController controller,
-            ObjectId group,
+            SchemaObject.GroupInfo defined,
             Consumer<GroupPartition> then,
             Consumer<Failure> failed) {
+        ObjectId group = defined.id();
         GroupStatus status = controller.leader().status(group);
-        if (status == null) {
-            failed.accept(
-                    controller.isLeading()
-                            ? Failures.of(
-                                    ErrorCode.UNAVAILABLE,
-                                    "the group is starting on " + controller.partition().place())
-                            : controller.notLeading());
+        GroupReport report = report(controller, group, failed);
+        if (status == null || report == null) {
             return;
         }
         GroupPartition.Builder figures =
@@ -93,12 +92,36 @@ public final class GroupOperations {
         if (problem != null) {
             figures.setDeadLetterProblem(problem);
         }
-        lag(
-                controller,
-                status,
-                0,
-                (messages, millis) ->
-                        then.accept(figures.setLag(messages).setLagMs(millis).build()));
+        figures.setDelayed(report.delayedCount()).setBehindKey(report.behindCount());
+        new Explanations(controller, defined, failed)
+                .addBlockedKeys(
+                        report,
+                        figures,
+                        () ->
+                                lag(
+                                        controller,
+                                        status,
+                                        0,
+                                        (messages, millis) ->
+                                                then.accept(
+                                                        figures.setLag(messages)
+                                                                .setLagMs(millis)
+                                                                .build())));
+    }
+
+    /** Returns the view of a group. If there is none, it reports the reason and returns null. */
+    static @Nullable GroupReport report(
+            ConsumerController controller, ObjectId group, Consumer<Failure> failed) {
+        GroupReport report = controller.isLeading() ? controller.machine().report(group) : null;
+        if (report == null) {
+            failed.accept(
+                    controller.isLeading()
+                            ? Failures.of(
+                                    ErrorCode.UNAVAILABLE,
+                                    "the group is starting on " + controller.partition().place())
+                            : controller.notLeading());
+        }
+        return report;
     }
 
     /** Takes a group's lag on one partition. */

@@ -13,6 +13,7 @@ import io.hadron.core.consumer.DeliveryPlan;
 import io.hadron.core.consumer.EarlyPushes;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.consumer.HeadLimit;
+import io.hadron.core.consumer.ScreenedBatches;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.replication.StopReason;
@@ -218,6 +219,21 @@ final class LeadingMachine {
         take(step, List.of(), ConsumerReply.NONE);
     }
 
+    /** Screens the records of a plan. Returns whether the plan has ended. */
+    boolean screen(DeliveryPlan plan, ScreenedBatches read) {
+        ConsumerStep step;
+        try {
+            step = journal.machine().screen(plan, read, clock.millis());
+        } catch (RuntimeException e) {
+            tripped(e);
+            return true;
+        }
+        if (step != null) {
+            take(step, List.of(), ConsumerReply.NONE);
+        }
+        return step != null;
+    }
+
     /** The group's status, or null if the machine does not know the group or has failed. */
     @Nullable GroupStatus status(ObjectId group) {
         try {
@@ -276,7 +292,7 @@ final class LeadingMachine {
 
     private void performLater(
             ConsumerEffect effect, List<StoredBatch> batches, ConsumerReply reply) {
-        if (effect instanceof ConsumerEffect.Deliver) {
+        if (effect instanceof ConsumerEffect.Deliver || effect instanceof ConsumerEffect.Barrier) {
             early.pushed();
         }
         performer.perform(effect, batches, reply);
@@ -296,6 +312,8 @@ final class LeadingMachine {
             case ConsumerEffect.PublishDeadLetter _,
                     ConsumerEffect.Skipped _,
                     ConsumerEffect.CommitApplied _,
+                    ConsumerEffect.Barrier _,
+                    ConsumerEffect.LanesMoved _,
                     ConsumerEffect.CreditChanged _,
                     ConsumerEffect.EpochStarted _,
                     ConsumerEffect.MemberDismissed _ -> {}

@@ -18,6 +18,7 @@ import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.OpenTransactions;
+import io.hadron.core.model.Ordering;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
@@ -113,7 +114,8 @@ public final class GroupDefinitions implements GroupDirectory {
                 delivery.backoff(),
                 deadLetter(view, group, place),
                 delivery.ackTimeout() == null ? 0 : delivery.ackTimeout().toMillis(),
-                delivery.maxOutstanding());
+                delivery.maxOutstanding(),
+                group.spec().ordering() == Ordering.KEY ? group.spec().onFailure() : null);
     }
 
     /**

@@ -8,10 +8,14 @@ import io.hadron.core.partition.AppendOutcome;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.PartitionMachine;
+import io.hadron.core.partition.ids.BatchIds;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the batches of producers into a partition, and answers each when it is as safe as it asked
@@ -23,7 +27,11 @@ final class Admission {
     /** Bounds the memory for open intents, at about 300 bytes each. */
     private static final int MAX_OPEN_INTENTS = 100_000;
 
-    private record Ticket(ProduceAnswer answer, long baseOffset, boolean duplicate) {}
+    /**
+     * An answer that waits for the log. If it has verdicts, it reports them instead of an offset.
+     */
+    private record Ticket(
+            ProduceAnswer answer, long baseOffset, boolean duplicate, @Nullable Failure verdicts) {}
 
     private final StreamController partition;
     private final PartitionMachine machine;
@@ -40,8 +48,23 @@ final class Admission {
     void admit(ProduceCall call) {
         ReplicaLog log = partition.log();
         AppendOutcome outcome;
+        IdState known = partition.isServing() ? partition.ids() : null;
         try {
+            BatchIds ids = null;
+            if (known != null) {
+                ids = known.idsOf(BatchView.of(call.payload().bytes(), 0));
+                List<BatchIds.Verdict> verdicts = ids.judge(known.index());
+                if (!verdicts.isEmpty()) {
+                    leaveOut(call, verdicts, new IdRefusals(partition, known));
+                    return;
+                }
+            }
             outcome = judge(call);
+            if (known != null
+                    && ids != null
+                    && outcome instanceof AppendOutcome.Appended appended) {
+                ids.addTo(known.index(), appended.baseOffset(), clock.millis());
+            }
         } catch (RuntimeException e) {
             // Any other request could trigger the defect again, so the group stops.
             call.release().run();
@@ -88,6 +111,28 @@ final class Admission {
         }
     }
 
+    /**
+     * Answers a batch whose ids keep it out of the log. A duplicate is confirmed only when the
+     * first record is as safe as the call asks for.
+     */
+    private void leaveOut(ProduceCall call, List<BatchIds.Verdict> verdicts, IdRefusals refusals) {
+        long last = -1;
+        for (BatchIds.Verdict verdict : verdicts) {
+            if (verdict instanceof BatchIds.Verdict.Stored stored) {
+                last = Math.max(last, stored.offset());
+            }
+        }
+        Failure held = refusals.held(call.batch(), verdicts);
+        if (held != null || last < 0) {
+            call.answer().failed(held != null ? held : refusals.of(verdicts));
+        } else if (call.batch().transactional() && call.batch().count() == 1) {
+            await(call, last, last, true);
+        } else {
+            await(call, last, new Ticket(call.answer(), last, true, refusals.of(verdicts)));
+        }
+        call.release().run();
+    }
+
     private void hold(ProduceCall call, long base, long last) {
         partition.intents().appended(new Intent(call.batch().producerId(), base, last + 1));
         partition.participant().watch();
@@ -116,11 +161,15 @@ final class Admission {
     }
 
     private void await(ProduceCall call, long base, long last, boolean duplicate) {
+        await(call, last, new Ticket(call.answer(), base, duplicate, null));
+    }
+
+    private void await(ProduceCall call, long last, Ticket ticket) {
         acks.await(
                 call.acks(),
                 last + 1,
                 call.deadlineNanos(partition.shard().nanoTime()),
-                new Ticket(call.answer(), base, duplicate),
+                ticket,
                 this::answer);
         scheduleExpiry();
     }
@@ -143,9 +192,14 @@ final class Admission {
 
     private void answer(Ticket ticket, AckResult result) {
         switch (result) {
-            case ACKED ->
+            case ACKED -> {
+                if (ticket.verdicts != null) {
+                    ticket.answer.failed(ticket.verdicts);
+                } else {
                     ticket.answer.acked(
                             ticket.baseOffset, partition.log().term(), ticket.duplicate);
+                }
+            }
             case TIMED_OUT ->
                     ticket.answer.failed(
                             unknown(ErrorCode.TIMEOUT, "not safe within the time allowed"));

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,7 +102,11 @@ final class ProducerState {
      * Loads the table from disk and replays the rest of the log. Blocks on the disk, so call this
      * only while the group is being opened.
      */
-    void load(PartitionMachine machine, TransactionState transactions, long nowMs) {
+    void load(
+            PartitionMachine machine,
+            TransactionState transactions,
+            @Nullable IdState ids,
+            long nowMs) {
         StoredState state = StoredState.onDisk(shard.store(), group);
         restore(machine, state, nowMs);
         long applied = applied(state);
@@ -115,12 +120,19 @@ final class ProducerState {
                     throw new IllegalArgumentException(
                             "the damaged batch at offset " + next + " may decide a transaction");
                 }
+                if (ids != null) {
+                    throw new IllegalArgumentException(
+                            "the ids of the damaged batch at offset " + next + " are unknown");
+                }
                 // Later intents must be found, or they would pass for committed records.
                 whole = false;
                 next++;
             }
             for (StoredBatch batch : found) {
                 transactions.logged(view.wrap(batch.payload().bytes(), 0));
+                if (ids != null) {
+                    ids.logged(view, nowMs);
+                }
                 if (whole && !batch.control()) {
                     machine.logged(info(view), batch.baseOffset());
                 }

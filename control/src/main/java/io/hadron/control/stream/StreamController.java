@@ -9,7 +9,6 @@ import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
-import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.Intent;
@@ -17,7 +16,6 @@ import io.hadron.core.partition.IntentTable;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.storage.StoreClosedException;
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Shard thread only, except for methods documented otherwise.
  */
 public final class StreamController implements LogListener {
-    private static final int PRODUCERS_EXPIRED_PER_CHECK = 1_000;
 
     private final PartitionPlace place;
     private final StreamServices services;
@@ -43,16 +40,14 @@ public final class StreamController implements LogListener {
     private long onAll;
     private final List<PartitionReader> waiting = new ArrayList<>();
     private final ReplicaLog log;
-    private final ProducerState producers;
+    private final PartitionTables tables;
     private final EarlyCalls early;
     private final PartitionTrims trims;
     private final Admission admission;
-    private TransactionState transactions;
 
     /** Exists while this replica leads, from its first transaction on. */
     private volatile @Nullable PartitionParticipant participant;
 
-    private final BatchView view = new BatchView();
     private volatile StreamSpec spec;
     private @Nullable PartitionListener listener;
     private boolean wakeQueued;
@@ -77,17 +72,7 @@ public final class StreamController implements LogListener {
         this.early = new EarlyCalls(services.early(), shard, this::isComing, admission::admit);
         long applied = ProducerState.appliedIfReadable(StoredState.onDisk(shard.store(), group));
         this.log = new ReplicaLog(group, true, applied, shard, services.logs(), this);
-        this.producers =
-                new ProducerState(
-                        group, shard, services.logs().reader(), log.sizes().messageBytes());
-        this.transactions =
-                new TransactionState(
-                        place, log, StoredState.onDisk(shard.store(), group), true, this::decided);
-        try {
-            producers.load(machine, transactions, services.clock().millis());
-        } catch (InvariantViolation | IllegalArgumentException e) {
-            log.unreadable(e);
-        }
+        this.tables = new PartitionTables(this, machine, services);
     }
 
     public void configure(StreamSpec changed) {
@@ -191,11 +176,16 @@ public final class StreamController implements LogListener {
     }
 
     public TransactionState transactions() {
-        return transactions;
+        return tables.transactions();
+    }
+
+    /** The ids of an OutTable stream; null for other streams. */
+    public @Nullable IdState ids() {
+        return tables.ids();
     }
 
     public IntentTable intents() {
-        return transactions.intents();
+        return transactions().intents();
     }
 
     public VisibleRecords visible() {
@@ -227,11 +217,7 @@ public final class StreamController implements LogListener {
 
     @Override
     public void committed(long end) {
-        machine.committed(end, services.clock().millis());
-        transactions.committed(end);
-        if (machine.checkpointDue()) {
-            checkpoint();
-        }
+        tables.committed(end);
         if (serving) {
             admission.committed(end);
             wake();
@@ -248,16 +234,12 @@ public final class StreamController implements LogListener {
 
     @Override
     public void replicated(StoredBatch batch) {
-        transactions.logged(view.wrap(batch.payload().bytes(), 0));
-        if (!batch.control()) {
-            machine.logged(ProducerState.info(view), batch.baseOffset());
-        }
+        tables.replicated(batch);
     }
 
     @Override
     public void cut(long newEnd) {
-        machine.cut(newEnd);
-        transactions.cut(newEnd);
+        tables.cut(newEnd);
     }
 
     @Override
@@ -267,8 +249,7 @@ public final class StreamController implements LogListener {
 
     @Override
     public void replaced(StoredState state) {
-        ProducerState.restore(machine, state, services.clock().millis());
-        transactions = new TransactionState(place, log, state, false, this::decided);
+        tables.replaced(state);
     }
 
     // ------------------------------------------------------------------ the end of a term
@@ -367,9 +348,7 @@ public final class StreamController implements LogListener {
         if (closed) {
             return; // the partition may have a new controller already
         }
-        machine.expireProducers(services.clock().millis(), PRODUCERS_EXPIRED_PER_CHECK);
-        checkpoint();
-        transactions.evict();
+        tables.tidy();
         if (serving) {
             trimTo(intents().floor());
             trims.enforce(spec.retention());
@@ -397,16 +376,9 @@ public final class StreamController implements LogListener {
 
     private void trimTo(long newLowMark) {
         if (newLowMark > log.lowMark()) {
-            checkpoint(); // batches below the low mark cannot be replayed
-            log.trim(Math.min(Math.min(newLowMark, transactions.neededFrom()), log.committedEnd()));
+            tables.checkpoint(); // batches below the low mark cannot be replayed
+            log.trim(Math.min(Math.min(newLowMark, tables.neededFrom()), log.committedEnd()));
             intents().trimmed(log.lowMark());
-        }
-    }
-
-    private void checkpoint() {
-        if (machine.hasUnstored()) {
-            producers.store(machine.checkpoint());
-            transactions.store();
         }
     }
 
@@ -415,7 +387,7 @@ public final class StreamController implements LogListener {
      */
     public void close(StopReason reason) {
         if (reason == StopReason.SHUTDOWN) {
-            checkpoint();
+            tables.checkpoint();
         }
         closed = true;
         early.drain();

@@ -199,7 +199,13 @@ final class RunningTransaction {
 
         @Override
         public void acked(long baseOffset, long partitionTerm, boolean duplicate) {
-            term.shard().runSoon(() -> answered(number, baseOffset, true));
+            term.shard()
+                    .runSoon(() -> {
+                        if (duplicate) {
+                            statements.duplicate(number);
+                        }
+                        answered(number, baseOffset, true);
+                    });
         }
 
         @Override
@@ -276,6 +282,9 @@ final class RunningTransaction {
         TxResponse.Builder response = TxResponse.newBuilder();
         for (int i = 0; i < request.header().getBatchesCount(); i++) {
             response.addBaseOffsets(statements.offset(request.first() + i));
+            if (statements.isDuplicate(request.first() + i)) {
+                response.addDuplicates(i);
+            }
         }
         return response.build();
     }

@@ -58,6 +58,8 @@ public sealed interface ConsumerEffect {
             case CreditChanged _ -> true;
             case Reply _,
                     CommitApplied _,
+                    Barrier _,
+                    LanesMoved _,
                     PublishDeadLetter _,
                     Skipped _,
                     EpochStarted _,
@@ -107,6 +109,18 @@ public sealed interface ConsumerEffect {
      * be delayed.
      */
     record CommitApplied(long transaction) implements ConsumerEffect {}
+
+    /**
+     * The first messages of lanes are committed up to this promotion. The driver answers with
+     * {@link ConsumerInput.LanesCommitted}.
+     */
+    record LanesMoved(ObjectId group, long promotions) implements ConsumerEffect {}
+
+    /**
+     * Records were screened. No delivery is pushed early until that is committed: the next leader
+     * must know the same lanes, and doubts only offsets up to a little above the committed head.
+     */
+    record Barrier() implements ConsumerEffect {}
 
     /**
      * A lock has changed the number of messages that a member must settle.

@@ -182,4 +182,28 @@ public sealed interface ConsumerEntry {
      * @param atMs the time of the decision
      */
     record Unlocked(long transaction, Ending ending, long atMs) implements ConsumerEntry {}
+
+    /**
+     * The keys and delays of records were read. Each record joins the lane of its key, is delayed,
+     * or is due.
+     *
+     * @param headAfter the new head if the records are new, otherwise {@link Delivered#REDELIVERY}
+     * @param parked whether the new records belong to an open transaction
+     */
+    record Screened(
+            ObjectId group, long atMs, long headAfter, boolean parked, List<ScreenedRecord> records)
+            implements ConsumerEntry {
+        public Screened {
+            records = List.copyOf(records);
+        }
+
+        boolean fresh() {
+            return headAfter != Delivered.REDELIVERY;
+        }
+    }
+
+    record DelaysEnded(ObjectId group, OffsetRanges ranges) implements ConsumerEntry {}
+
+    /** A delayed message is finished without a delivery. It may lie ahead of the head. */
+    record DelayCancelled(ObjectId group, long offset) implements ConsumerEntry {}
 }

@@ -73,10 +73,11 @@ public final class ConsumerEntryCodec {
                 out.writeNumber(e.atMs());
             }
             case GroupDefined e -> {
-                out.writeByte(2);
+                boolean ordered = e.settings().byKey() != null;
+                out.writeByte(ordered ? 18 : 2);
                 out.writeNumber(e.group().value());
                 out.writeNumber(e.revision());
-                GroupSettingsCodec.write(e.settings(), out);
+                GroupSettingsCodec.write(e.settings(), ordered, out);
                 out.writeNumber(e.startOffset());
             }
             case GroupRemoved e -> {
@@ -138,6 +139,20 @@ public final class ConsumerEntryCodec {
                 out.writeByte(e.ending().code());
                 out.writeNumber(e.atMs());
             }
+            case ConsumerEntry.Screened e -> {
+                out.writeByte(19);
+                HeldBackCodec.write(e, out);
+            }
+            case ConsumerEntry.DelaysEnded e -> {
+                out.writeByte(20);
+                out.writeNumber(e.group().value());
+                out.writeRanges(e.ranges());
+            }
+            case ConsumerEntry.DelayCancelled e -> {
+                out.writeByte(21);
+                out.writeNumber(e.group().value());
+                out.writeNumber(e.offset());
+            }
             case ConsumerEntry.Unparked e -> {
                 out.writeByte(16);
                 out.writeNumber(e.group().value());
@@ -150,11 +165,11 @@ public final class ConsumerEntryCodec {
         int type = in.readByte();
         return switch (type) {
             case 1 -> new TermBegun(in.readNumber(), in.readNumber());
-            case 2 ->
+            case 2, 18 ->
                     new GroupDefined(
                             in.readObject(),
                             in.readNumber(),
-                            GroupSettingsCodec.read(in),
+                            GroupSettingsCodec.read(in, type == 18),
                             in.readNumber());
             case 3 -> new GroupRemoved(in.readObject());
             case 4 -> readDelivered(in);
@@ -175,6 +190,9 @@ public final class ConsumerEntryCodec {
                             in.readNumber(), Codes.ending(in.readByte()), in.readNumber());
             case 16 -> new ConsumerEntry.Unparked(in.readObject(), in.readRanges());
             case 17 -> new ConsumerEntry.Buffered(readDelivered(in));
+            case 19 -> HeldBackCodec.readScreened(in);
+            case 20 -> new ConsumerEntry.DelaysEnded(in.readObject(), in.readRanges());
+            case 21 -> new ConsumerEntry.DelayCancelled(in.readObject(), in.readNumber());
             default ->
                     throw new MalformedConsumerDataException(
                             "log entry has the unknown type " + type);

@@ -130,4 +130,13 @@ public sealed interface ConsumerInput {
 
     /** Records of a transaction have become visible, or were dropped. */
     record RecordsDecided(OffsetRanges ranges, boolean visible) implements ConsumerInput {}
+
+    /**
+     * Finishes a delayed message. If it lies ahead of the head, the driver has checked that its
+     * record has a delay.
+     */
+    record CancelDelayed(ObjectId group, long offset) implements ConsumerInput {}
+
+    /** The answer to {@link ConsumerEffect.LanesMoved}. */
+    record LanesCommitted(ObjectId group, long promotions) implements ConsumerInput {}
 }

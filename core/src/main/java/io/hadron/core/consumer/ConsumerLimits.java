@@ -46,5 +46,13 @@ public final class ConsumerLimits {
      */
     static final int UNCERTAIN_OFFSETS = 2 * EARLY_MESSAGES;
 
+    /**
+     * The number of delayed messages of a group that do not count toward {@code maxOutstanding}.
+     */
+    public static final int FREE_DELAYED = 1_000_000;
+
+    /** Maximum number of cancelled messages that a group has not reached yet. */
+    public static final int MAX_CANCELLED_AHEAD = 100_000;
+
     private ConsumerLimits() {}
 }

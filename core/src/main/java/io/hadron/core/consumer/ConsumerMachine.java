@@ -141,6 +141,8 @@ public final class ConsumerMachine {
             case ConsumerInput.Seek in -> turn.reply(desk.seek(turn, in, committedEnd));
             case ConsumerInput.Pause in -> turn.reply(desk.pause(turn, in.group(), true));
             case ConsumerInput.Resume in -> turn.reply(desk.pause(turn, in.group(), false));
+            case ConsumerInput.CancelDelayed in -> turn.reply(Delays.cancel(turn, in));
+            case ConsumerInput.LanesCommitted in -> desk.lanesCommitted(in);
             case ConsumerInput.LogAdvanced in ->
                     committedEnd = Math.max(committedEnd, in.committedEnd());
             case ConsumerInput.LogTrimmed in -> trim(turn, in.lowMark());
@@ -153,7 +155,10 @@ public final class ConsumerMachine {
             case ConsumerInput.DeadLetterDropped in ->
                     finish(turn, in.group(), in.through(), false);
             case ConsumerInput.TimePassed in ->
-                    forEachGroup((group, leader) -> TakeBack.late(turn, group, leader));
+                    forEachGroup((group, leader) -> {
+                        TakeBack.late(turn, group, leader);
+                        Delays.release(turn, group, nowMs);
+                    });
         }
         askForCopies(turn);
         return turn.done();
@@ -229,6 +234,39 @@ public final class ConsumerMachine {
         return turn.done();
     }
 
+    /** Whether the driver must {@link #screen} the records of a plan even if none has a delay. */
+    public boolean needsKeys(DeliveryPlan plan) {
+        GroupState group = state.group(plan.group());
+        return group != null && Screening.needsKeys(group, plan);
+    }
+
+    /**
+     * Holds back the records of a plan that must wait for their key or their time. Later plans
+     * deliver the others.
+     *
+     * @return null if the plan is still open, because all its records may be delivered
+     */
+    public @Nullable ConsumerStep screen(DeliveryPlan plan, ScreenedBatches read, long nowMs) {
+        Turn turn = new Turn(state, leading().advance(nowMs));
+        GroupState group = state.group(plan.group());
+        if (group != null
+                && plan.equals(leader(group.id()).openPlan())
+                && !Screening.screen(turn, group, plan, read, nowMs)) {
+            return null;
+        }
+        close(plan);
+        return turn.done();
+    }
+
+    /**
+     * Returns a view of a group for reports, or null if the group does not exist. It is valid until
+     * the next change.
+     */
+    public @Nullable GroupReport report(ObjectId group) {
+        GroupState found = state.group(group);
+        return found == null ? null : new GroupReport(found, leaders.get(group));
+    }
+
     /** Returns the offsets that a group has parked. */
     public OffsetRanges parked(ObjectId group) {
         GroupState found = state.group(group);
@@ -252,9 +290,10 @@ public final class ConsumerMachine {
         long[] next = {Long.MAX_VALUE};
         forEachGroup((group, leader) -> {
             long due = group.paused() ? Long.MAX_VALUE : group.waiting().nextDueAfter(time.nowMs());
-            next[0] = Math.min(next[0], Math.min(due, leader.takeBackFromMs()));
+            next[0] = Math.min(next[0], time.toDriver(Math.min(due, leader.takeBackFromMs())));
+            next[0] = Math.min(next[0], Delays.nextMs(group, time.toDriver(time.nowMs())));
         });
-        return time.toDriver(next[0]);
+        return next[0];
     }
 
     /**
@@ -311,18 +350,14 @@ public final class ConsumerMachine {
 
     /** Returns the status of a group, or null if the group does not exist. */
     public @Nullable GroupStatus status(ObjectId group) {
-        GroupState found = state.group(group);
-        return found == null
-                ? null
-                : new GroupReport(found, leaders.get(group)).status(committedEnd);
+        GroupReport found = report(group);
+        return found == null ? null : found.status(committedEnd);
     }
 
     /** Returns the state of an offset in a group, or null if the group does not exist. */
     public @Nullable OffsetFate explain(ObjectId group, long offset) {
-        GroupState found = state.group(group);
-        return found == null
-                ? null
-                : new GroupReport(found, leaders.get(group)).explain(offset, state.lowMark());
+        GroupReport found = report(group);
+        return found == null ? null : found.explain(offset, state.lowMark());
     }
 
     /** For tests: checks all invariants of the whole state, which is slow. */

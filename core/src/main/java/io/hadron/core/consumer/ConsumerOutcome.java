@@ -24,5 +24,7 @@ public sealed interface ConsumerOutcome {
     /** The request exceeds one of the {@link ConsumerLimits}. */
     record LimitExceeded(String what, long limit) implements ConsumerOutcome {}
 
+    record NotDelayed(long offset) implements ConsumerOutcome {}
+
     ConsumerOutcome DONE = new Completed();
 }

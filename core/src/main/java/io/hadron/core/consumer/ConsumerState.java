@@ -81,7 +81,16 @@ final class ConsumerState {
             case ConsumerEntry.Seeked e -> require(e.group()).seeked(e.epoch(), e.offset());
             case ConsumerEntry.PauseChanged e -> require(e.group()).pauseChanged(e.paused());
             case ConsumerEntry.Parked e -> require(e.group()).parked(e.ranges());
-            case ConsumerEntry.Unparked e -> require(e.group()).waiting().unpark(e.ranges());
+            case ConsumerEntry.Unparked e -> require(e.group()).heldBack().unpark(e.ranges());
+            case ConsumerEntry.Screened e -> {
+                saw(e.atMs());
+                require(e.group()).screened(e);
+            }
+            case ConsumerEntry.DelaysEnded e -> require(e.group()).heldBack().due(e.ranges());
+            case ConsumerEntry.DelayCancelled e -> {
+                GroupState group = require(e.group());
+                group.heldBack().cancel(e.offset(), group.head());
+            }
             case ConsumerEntry.Locked e -> require(e.group()).locked(e);
             case ConsumerEntry.Unlocked e -> {
                 saw(e.atMs());

@@ -25,7 +25,9 @@ final class DeliveryPlanner {
         OffsetRanges due =
                 group.waiting().due(request.nowMs(), most, ConsumerLimits.MAX_DELIVERY_RANGES);
         if (!due.isEmpty()) {
-            return open(leader, new DeliveryPlan(group.id(), member, request.id(), false, due));
+            OffsetRanges chosen =
+                    retriesAlone(group, Promotions.avoid(group, leader, due, request.nowMs()));
+            return open(leader, new DeliveryPlan(group.id(), member, request.id(), false, chosen));
         }
         long end = Math.min(request.committedEnd(), request.limit().of(group.id(), group.head()));
         long fresh = Math.min(most, freshRoom(group, end));
@@ -44,6 +46,18 @@ final class DeliveryPlanner {
         return group.inFlightCount() > 0
                 || group.letters().hasEpoch(group.epoch())
                 || (!group.waiting().isEmpty() && !group.waiting().firstIsDue(nowMs));
+    }
+
+    /**
+     * A delivery with a retry makes the client confirm all its takes, so a failing key would slow
+     * down other keys.
+     */
+    private static OffsetRanges retriesAlone(GroupState group, OffsetRanges due) {
+        if (group.settings().byKey() == null) {
+            return due;
+        }
+        OffsetRanges retries = group.waiting().select(due, time -> time != WaitingRuns.UNPARKED);
+        return retries.isEmpty() ? due : retries;
     }
 
     private static long freshRoom(GroupState group, long committedEnd) {

@@ -16,6 +16,7 @@ public final class EarlyPushes {
      */
     public boolean admits(ConsumerEffect effect) {
         if (!(effect instanceof ConsumerEffect.Deliver deliver)) {
+            waiting += effect instanceof ConsumerEffect.Barrier ? 1 : 0;
             return effect.isEarly();
         }
         boolean fits = uncommitted + deliver.messages() <= ConsumerLimits.EARLY_MESSAGES;
@@ -32,7 +33,10 @@ public final class EarlyPushes {
         uncommitted -= deliver.messages();
     }
 
-    /** Registers that a delivery that had to wait has been pushed. */
+    /**
+     * Registers that a delivery that had to wait has been pushed, or that a move of the head is
+     * committed.
+     */
     public void pushed() {
         waiting--;
     }

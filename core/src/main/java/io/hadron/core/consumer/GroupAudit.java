@@ -53,12 +53,44 @@ final class GroupAudit {
                 waiting,
                 group.waiting().count());
         checkLetters();
+        group.heldBack().delayed().visit((from, to, attempts, dueMs) -> claim(from, to, lowMark));
+        checkLanes();
         for (LockTable.Lock lock : group.locks().all()) {
             Invariant.check(
                     group.inFlight().require(lock.number()).holds(lock.offsets()),
                     "%s is not in flight",
                     lock);
         }
+    }
+
+    private void checkLanes() {
+        long[] behind = {0};
+        group.heldBack()
+                .lanes()
+                .forEach(place -> {
+                    long offset = place.offset();
+                    Map.Entry<Long, Long> range = seen.floorEntry(offset);
+                    Invariant.check(
+                            range != null && range.getValue() > offset,
+                            "finished offset %d holds its key",
+                            offset);
+                    long[] time = {0};
+                    group.waiting()
+                            .visit(
+                                    offset,
+                                    offset + 1,
+                                    (from, to, attempts, notBeforeMs) -> time[0] = notBeforeMs);
+                    Invariant.check(
+                            place.isFirst()
+                                    ? time[0] != WaitingRuns.BEHIND
+                                    : time[0] >= WaitingRuns.BEHIND,
+                            "offset %d does not keep its place in its lane",
+                            offset);
+                    behind[0] += time[0] == WaitingRuns.BEHIND ? 1 : 0;
+                });
+        Invariant.check(
+                behind[0] == group.waiting().behindCount(),
+                "messages without a lane wait for their key");
     }
 
     private void checkDelivery(Delivery delivery) {

@@ -146,4 +146,11 @@ final class GroupDesk {
         }
         return group;
     }
+
+    void lanesCommitted(ConsumerInput.LanesCommitted input) {
+        GroupLeader leader = leaders.get(input.group());
+        if (leader != null) {
+            leader.committedPromotions(input.promotions());
+        }
+    }
 }

@@ -50,6 +50,17 @@ final class GroupLeader {
     /** Deliveries with a lower number are from earlier terms, and only locks keep them alive. */
     private long firstNumber;
 
+    /** The last promotion in the key lanes that is known to be committed. */
+    private long committedPromotions;
+
+    long committedPromotions() {
+        return committedPromotions;
+    }
+
+    void committedPromotions(long promotions) {
+        committedPromotions = promotions;
+    }
+
     void firstNumber(long number) {
         firstNumber = number;
     }

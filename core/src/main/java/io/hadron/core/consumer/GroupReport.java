@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Builds status reports about a group without changing it. */
-final class GroupReport {
+public final class GroupReport {
 
     private final GroupState group;
     private final @Nullable GroupLeader leader;
@@ -51,12 +51,43 @@ final class GroupReport {
                 group.head(),
                 outstanding,
                 group.inFlightCount() - group.locks().count(),
-                group.waiting().count() - group.waiting().parkedCount(),
+                group.waiting().count()
+                        - group.waiting().parkedCount()
+                        - group.waiting().behindCount(),
                 letters,
                 oldestOutstanding(),
                 Math.max(0, committedEnd - group.head()) + outstanding,
                 group.waiting().parkedCount(),
                 group.locks().count());
+    }
+
+    public long head() {
+        return group.head();
+    }
+
+    /** The number of delayed messages below the head. They are not outstanding. */
+    public long delayedCount() {
+        return group.heldBack().delayed().count();
+    }
+
+    /** Returns delayed messages below the head, from an offset on. */
+    public List<ScreenedRecord> delayed(long from, int limit) {
+        return Delays.list(group, from, limit);
+    }
+
+    /** Whether a message ahead of the head was cancelled. */
+    public boolean isCancelled(long offset) {
+        return group.heldBack().cancelled().contains(offset);
+    }
+
+    /** The number of outstanding messages that wait for an earlier one of their key. */
+    public long behindCount() {
+        return group.waiting().behindCount();
+    }
+
+    /** Returns the lanes that wait for the oldest messages. */
+    public List<BlockedLane> blockedLanes(int limit) {
+        return group.heldBack().lanes().blocked(limit);
     }
 
     private long oldestOutstanding() {
@@ -78,7 +109,7 @@ final class GroupReport {
         if (offset < lowMark) {
             return new OffsetFate.BelowLowMark(lowMark);
         }
-        if (offset >= group.head()) {
+        if (offset >= group.head() && !isCancelled(offset)) {
             return new OffsetFate.AheadOfHead(group.head(), group.paused());
         }
         List<LockTable.Lock> locks = group.locks().overlapping(offset, offset + 1);
@@ -99,12 +130,27 @@ final class GroupReport {
                         offset,
                         offset + 1,
                         (from, to, attempts, notBeforeMs) ->
-                                found[0] =
-                                        notBeforeMs == WaitingRuns.PARKED
-                                                ? new OffsetFate.Undecided()
-                                                : new OffsetFate.Waiting(
-                                                        attempts, notBeforeMs, group.paused()));
+                                found[0] = waiting(offset, attempts, notBeforeMs));
+        group.heldBack()
+                .delayed()
+                .visit(
+                        offset,
+                        offset + 1,
+                        (from, to, attempts, dueMs) -> found[0] = new OffsetFate.Delayed(dueMs));
         return found[0];
+    }
+
+    private OffsetFate waiting(long offset, int attempts, long notBeforeMs) {
+        if (notBeforeMs == WaitingRuns.PARKED) {
+            return new OffsetFate.Undecided();
+        }
+        KeyLanes.Place place = group.heldBack().lanes().placeOf(offset);
+        return place != null && !place.isFirst()
+                ? new OffsetFate.BehindKey(place.firstOffset(), place.sinceMs())
+                : new OffsetFate.Waiting(
+                        attempts,
+                        notBeforeMs == WaitingRuns.UNPARKED ? 0 : notBeforeMs,
+                        group.paused());
     }
 
     private @Nullable OffsetFate deadLettering(long offset) {

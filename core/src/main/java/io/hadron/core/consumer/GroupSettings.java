@@ -1,6 +1,7 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.model.Backoff;
+import io.hadron.core.model.OnFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     settled nor extended; 0 = never. A change affects only later deliveries
  * @param maxOutstanding number of unfinished messages at which the group gets no new messages; no
  *     message is dropped
+ * @param byKey the reaction to a failure if the group is ordered by key; null otherwise
  */
 public record GroupSettings(
         int maxInFlight,
@@ -27,7 +29,8 @@ public record GroupSettings(
         Backoff backoff,
         @Nullable DeadLetterTarget deadLetter,
         long ackTimeoutMs,
-        int maxOutstanding) {
+        int maxOutstanding,
+        @Nullable OnFailure byKey) {
 
     public static final int DEFAULT_MAX_OUTSTANDING = 1_000_000;
 
@@ -36,6 +39,17 @@ public record GroupSettings(
      * maxOutstanding}.
      */
     public static final int COUNT_LIMIT = 10_000_000;
+
+    /** Settings without ordering by key. */
+    public GroupSettings(
+            int maxInFlight,
+            int maxDeliveries,
+            Backoff backoff,
+            @Nullable DeadLetterTarget deadLetter,
+            long ackTimeoutMs,
+            int maxOutstanding) {
+        this(maxInFlight, maxDeliveries, backoff, deadLetter, ackTimeoutMs, maxOutstanding, null);
+    }
 
     public GroupSettings {
         requireCount("maxInFlight", maxInFlight, 1);
@@ -57,7 +71,16 @@ public record GroupSettings(
 
     /** Whether messages are delivered one at a time, in order. */
     boolean strictOrder() {
-        return maxInFlight == 1;
+        return maxInFlight == 1 && byKey == null;
+    }
+
+    /**
+     * Whether a message goes to the dead-letter stream after a nack or an ack timeout with this
+     * number of attempts.
+     */
+    boolean givesUpAfterFailure(int attempts) {
+        return exhausted(attempts)
+                || (byKey == OnFailure.DEAD_LETTER && deadLetter != null && attempts > 0);
     }
 
     private static void requireCount(String name, int value, int least) {

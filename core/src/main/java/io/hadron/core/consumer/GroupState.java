@@ -4,13 +4,14 @@ import io.hadron.core.consumer.ConsumerEntry.Delivered;
 import io.hadron.core.consumer.GroupTally.Count;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.OnFailure;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The durable state of a group. It changes only by applying log entries. An offset below the head
- * is in exactly one place: in a live delivery, waiting for redelivery, in the dead-letter queue, or
- * finished.
+ * is in exactly one place: in a live delivery, waiting for redelivery, delayed, in the dead-letter
+ * queue, or finished.
  */
 final class GroupState {
 
@@ -24,6 +25,7 @@ final class GroupState {
     private long inFlightCount;
     private final DeliveryTable inFlight = new DeliveryTable();
     private final WaitingRuns waiting = new WaitingRuns();
+    private final HeldBack heldBack = new HeldBack(waiting);
     private final DeadLetterQueue letters = new DeadLetterQueue();
     private final GroupTally tally = new GroupTally();
     private final LockTable locks = new LockTable();
@@ -76,6 +78,10 @@ final class GroupState {
         return waiting;
     }
 
+    HeldBack heldBack() {
+        return heldBack;
+    }
+
     DeadLetterQueue letters() {
         return letters;
     }
@@ -93,7 +99,10 @@ final class GroupState {
      * earlier epochs are included.
      */
     long unfinished() {
-        return inFlightCount + waiting.count() + letters.count();
+        return inFlightCount
+                + waiting.count()
+                + letters.count()
+                + Math.max(0, heldBack.delayed().count() - ConsumerLimits.FREE_DELAYED);
     }
 
     void configured(long newRevision, GroupSettings newSettings) {
@@ -103,6 +112,9 @@ final class GroupState {
                 newRevision,
                 revision);
         revision = newRevision;
+        if (settings.byKey() != null && newSettings.byKey() == null) {
+            heldBack.dissolveLanes();
+        }
         settings = newSettings;
     }
 
@@ -203,6 +215,9 @@ final class GroupState {
             case TAKEN -> throw new IllegalStateException("handled above");
         }
         leave(delivery, ranges);
+        if (item.kind() != ConsumerEntry.SettledKind.RETRY || settings.byKey() == OnFailure.SKIP) {
+            heldBack.leave(ranges);
+        }
     }
 
     /** Applies one item of a {@link ConsumerEntry.Returned} entry. */
@@ -210,6 +225,9 @@ final class GroupState {
         Delivery delivery = inFlight.require(item.number());
         OffsetRanges ranges = item.ranges().isEmpty() ? liveRanges(delivery) : item.ranges();
         wait(delivery, ranges, 0);
+        if (cause == ConsumerEntry.ReturnCause.TIMED_OUT && settings.byKey() == OnFailure.SKIP) {
+            heldBack.leave(ranges.minus(delivery.bufferedIn(ranges)));
+        }
         leave(delivery, ranges);
         tally.add(
                 switch (cause) {
@@ -232,6 +250,7 @@ final class GroupState {
                                     from,
                                     attempts));
             waiting.remove(range.from(), range.to());
+            heldBack.leave(range.from(), range.to());
             letters.add(
                     new DeadLetterRun(
                             entry.target(), id, epoch, range, entry.cause(), entry.reason()));
@@ -297,6 +316,7 @@ final class GroupState {
         inFlight.clear();
         inFlightCount = 0;
         waiting.clear();
+        heldBack.clear();
         locks.drop(0, Long.MAX_VALUE);
     }
 
@@ -316,6 +336,22 @@ final class GroupState {
                 ranges);
         waiting.add(head, ranges.end(), 0, WaitingRuns.PARKED);
         head = ranges.end();
+    }
+
+    void screened(ConsumerEntry.Screened entry) {
+        if (!entry.fresh()) {
+            entry.records().forEach(record -> heldBack.screened(record, entry.atMs()));
+            return;
+        }
+        for (ScreenedRecord record : entry.records()) {
+            Invariant.check(
+                    record.offset() >= head && record.offset() < entry.headAfter(),
+                    "screened offset %d is not new",
+                    record.offset());
+            heldBack.passed(record, entry.parked(), entry.atMs());
+        }
+        tally.add(Count.NO_RECORD, entry.headAfter() - head - entry.records().size());
+        head = entry.headAfter();
     }
 
     void locked(ConsumerEntry.Locked entry) {
@@ -415,13 +451,7 @@ final class GroupState {
 
     /** Finishes the offsets in {@code [from, to)} that are in flight or wait for redelivery. */
     private long drop(long from, long to) {
-        OffsetRanges.Builder waits = OffsetRanges.builder();
-        waiting.visit(from, to, (a, b, attempts, notBeforeMs) -> waits.add(a, b));
-        OffsetRanges dropped = waits.build();
-        for (int i = 0; i < dropped.size(); i++) {
-            waiting.remove(dropped.from(i), dropped.to(i));
-        }
-        return dropped.count() + dropInFlight(from, to);
+        return waiting.removeAny(from, to) + dropInFlight(from, to) + heldBack.drop(from, to);
     }
 
     private long dropInFlight(long from, long to) {

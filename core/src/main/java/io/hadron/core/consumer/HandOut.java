@@ -121,15 +121,18 @@ final class HandOut {
             leader.deadline(turn.nowMs() + ackTimeoutMs);
         }
         DeliveryToken token = new DeliveryToken(turn.state().term(), group.epoch(), number);
-        // In strict order, a message must not be pushed before the previous one is durably
+        // In an ordered group, a message must not be pushed before the previous one is durably
         // finished.
-        boolean early = buffered && !group.settings().strictOrder();
+        boolean early =
+                buffered
+                        && !group.settings().strictOrder()
+                        && !Promotions.anyUncommitted(group, leader, plan.ranges());
         turn.effect(
                 new ConsumerEffect.Deliver(
                         group.id(), plan.member(), token, ranges, buffered && again, early));
     }
 
-    /** Whether no record of the plan was handed out before, because all were parked. */
+    /** Whether no record of the plan was handed out before. */
     private boolean isUnparked() {
         return group.waiting()
                 .select(plan.ranges(), time -> time != WaitingRuns.UNPARKED)

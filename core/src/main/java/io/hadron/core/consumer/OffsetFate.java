@@ -33,4 +33,10 @@ public sealed interface OffsetFate {
 
     /** The ack of the message is part of a transaction that has not ended. */
     record LockedBy(long transaction) implements OffsetFate {}
+
+    /** The message waits for an earlier one of its key, which has the offset {@code first}. */
+    record BehindKey(long first, long sinceMs) implements OffsetFate {}
+
+    /** The publisher has delayed the message until this wall-clock time. */
+    record Delayed(long dueMs) implements OffsetFate {}
 }

@@ -38,7 +38,11 @@ final class Settler {
         }
         decide();
         leader.active(member, turn.nowMs());
-        turn.effect(new ConsumerEffect.SettleReply(results, onlyTakes(items)));
+        boolean early = onlyTakes(items);
+        if (!early) {
+            Promotions.announce(turn, group, leader);
+        }
+        turn.effect(new ConsumerEffect.SettleReply(results, early));
     }
 
     /** Fails the attempt of live messages whose member is gone, as its nack would have. */
@@ -180,7 +184,7 @@ final class Settler {
             OffsetRanges.Builder same = OffsetRanges.builder();
             for (; i < live.size() && live.get(i).attempt() == attempt; i++) {
                 same.add(live.get(i).from(), live.get(i).to());
-                if (group.settings().exhausted(attempt)) {
+                if (group.settings().givesUpAfterFailure(attempt)) {
                     exhausted.add(live.get(i));
                 }
             }

@@ -23,16 +23,20 @@ final class SnapshotCodec {
     /** As version 2, with the locks after each group. Written only while there are locks. */
     private static final int SOME_LOCKED = 3;
 
+    /**
+     * As version 3, with ordering, lanes and delayed messages. Written only while a group has any.
+     */
+    private static final int SOME_HELD_BACK = 4;
+
     private SnapshotCodec() {}
 
     static byte[] encode(ConsumerState state) {
         ByteWriter out = new ByteWriter();
         int version =
-                state.groups().stream().anyMatch(group -> group.locks().count() > 0)
-                        ? SOME_LOCKED
-                        : state.groups().stream().anyMatch(SnapshotCodec::hasUncounted)
-                                ? SOME_UNCOUNTED
-                                : ALL_COUNTED;
+                state.groups().stream()
+                        .mapToInt(SnapshotCodec::lowestVersion)
+                        .max()
+                        .orElse(ALL_COUNTED);
         out.writeByte(version);
         out.writeNumber(state.term());
         out.writeNumber(state.lastMs());
@@ -40,6 +44,16 @@ final class SnapshotCodec {
         out.writeNumber(state.groupCount());
         state.groups().forEach(group -> write(group, version, out));
         return out.toBytes();
+    }
+
+    private static int lowestVersion(GroupState group) {
+        if (group.settings().byKey() != null || !group.heldBack().isEmpty()) {
+            return SOME_HELD_BACK;
+        }
+        if (group.locks().count() > 0) {
+            return SOME_LOCKED;
+        }
+        return hasUncounted(group) ? SOME_UNCOUNTED : ALL_COUNTED;
     }
 
     private static boolean hasUncounted(GroupState group) {
@@ -66,7 +80,7 @@ final class SnapshotCodec {
 
     private static ConsumerState read(ByteReader in) {
         int version = in.readByte();
-        if (version < ALL_COUNTED || version > SOME_LOCKED) {
+        if (version < ALL_COUNTED || version > SOME_HELD_BACK) {
             throw new MalformedConsumerDataException("snapshot has an unknown version");
         }
         ConsumerState state = new ConsumerState();
@@ -82,7 +96,7 @@ final class SnapshotCodec {
     private static void write(GroupState group, int version, ByteWriter out) {
         out.writeNumber(group.id().value());
         out.writeNumber(group.revision());
-        GroupSettingsCodec.write(group.settings(), out);
+        GroupSettingsCodec.write(group.settings(), version == SOME_HELD_BACK, out);
         out.writeNumber(group.head());
         out.writeNumber(group.epoch());
         out.writeFlag(group.paused());
@@ -95,13 +109,17 @@ final class SnapshotCodec {
         writeDeliveries(group, version, out);
         writeWaiting(group.waiting(), version, out);
         writeLetters(group.letters(), out);
-        if (version == SOME_LOCKED) {
+        if (version >= SOME_LOCKED) {
             out.writeNumber(group.locks().all().size());
             for (LockTable.Lock lock : group.locks().all()) {
                 out.writeNumber(lock.transaction());
                 out.writeNumber(lock.number());
                 out.writeRanges(lock.offsets());
             }
+        }
+        if (version == SOME_HELD_BACK) {
+            writeWaiting(group.heldBack().delayed(), version, out);
+            HeldBackCodec.write(group.heldBack(), out);
         }
     }
 
@@ -110,7 +128,7 @@ final class SnapshotCodec {
                 new GroupState(
                         in.readObject(),
                         in.readNumber(),
-                        GroupSettingsCodec.read(in),
+                        GroupSettingsCodec.read(in, version == SOME_HELD_BACK),
                         in.readNumber());
         group.restore(in.readNumber(), in.readFlag(), in.readNumber());
         int counts = in.readCount(1);
@@ -127,10 +145,14 @@ final class SnapshotCodec {
         }
         readWaiting(group.waiting(), version, in);
         readLetters(group.letters(), in);
-        for (int i = version == SOME_LOCKED ? in.readCount(5) : 0; i > 0; i--) {
+        for (int i = version >= SOME_LOCKED ? in.readCount(5) : 0; i > 0; i--) {
             group.locked(
                     new ConsumerEntry.Locked(
                             group.id(), in.readNumber(), in.readNumber(), in.readRanges()));
+        }
+        if (version == SOME_HELD_BACK) {
+            readWaiting(group.heldBack().delayed(), version, in);
+            HeldBackCodec.read(group.heldBack(), in);
         }
         return group;
     }

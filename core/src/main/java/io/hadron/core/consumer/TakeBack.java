@@ -35,7 +35,12 @@ final class TakeBack {
         }
         List<ReturnedItem> items = new ArrayList<>();
         List<AttemptRange> exhausted = new ArrayList<>();
-        RunVisitor collector = DeadLetters.collector(group, exhausted);
+        RunVisitor collector =
+                (from, to, attempts, none) -> {
+                    if (group.settings().givesUpAfterFailure(attempts)) {
+                        exhausted.add(new AttemptRange(from, to, attempts));
+                    }
+                };
         leader.takeBackFrom(Long.MAX_VALUE);
         group.inFlight()
                 .forEach(delivery -> {

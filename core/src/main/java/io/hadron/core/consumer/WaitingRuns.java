@@ -20,7 +20,10 @@ final class WaitingRuns {
     /** The time of a record whose transaction is open: it is never due. */
     static final long PARKED = Long.MAX_VALUE;
 
-    /** The time of a record that was parked and never handed out. It is due. */
+    /** The time of a message that waits for an earlier one of its key: it is never due either. */
+    static final long BEHIND = Long.MAX_VALUE - 1;
+
+    /** The time of a record that the head has passed, and that was never handed out. It is due. */
     static final long UNPARKED = 1;
 
     private static final long UNKNOWN = -1;
@@ -43,6 +46,7 @@ final class WaitingRuns {
     private int used;
     private long count;
     private long parked;
+    private long behind;
 
     /** The number of chunks at the front in which no message is due before {@link #idleUntilMs}. */
     private int idleChunks;
@@ -61,6 +65,10 @@ final class WaitingRuns {
 
     long parkedCount() {
         return parked;
+    }
+
+    long behindCount() {
+        return behind;
     }
 
     /** Returns the waiting offsets within the ranges whose time passes the test. */
@@ -87,7 +95,12 @@ final class WaitingRuns {
         retime(ranges, PARKED, PARKED);
     }
 
-    void unpark(OffsetRanges ranges) {
+    void holdBehind(OffsetRanges ranges) {
+        retime(ranges, BEHIND, BEHIND);
+    }
+
+    /** Makes offsets due that were parked or behind their key. */
+    void release(OffsetRanges ranges) {
         retime(ranges, UNPARKED, 0);
     }
 
@@ -127,6 +140,7 @@ final class WaitingRuns {
                 from < to && to - from <= Integer.MAX_VALUE, "invalid run from %d to %d", from, to);
         count += to - from;
         parked += notBeforeMs == PARKED ? to - from : 0;
+        behind += notBeforeMs == BEHIND ? to - from : 0;
         if (used == 0) {
             addChunk(0, new RunChunk(FIRST_ROOM));
             chunk(0).insert(0, from, to, attempts, notBeforeMs);
@@ -157,10 +171,22 @@ final class WaitingRuns {
                     to);
             long stop = Math.min(to, chunk(c).to(run));
             parked -= chunk(c).notBefore(run) == PARKED ? stop - at : 0;
+            behind -= chunk(c).notBefore(run) == BEHIND ? stop - at : 0;
             cut(c, run, at, stop);
             count -= stop - at;
             at = stop;
         }
+    }
+
+    /** Removes the waiting offsets in {@code [from, to)}, and returns their number. */
+    long removeAny(long from, long to) {
+        OffsetRanges.Builder waits = OffsetRanges.builder();
+        visit(from, to, (a, b, attempts, notBeforeMs) -> waits.add(a, b));
+        OffsetRanges found = waits.build();
+        for (int i = 0; i < found.size(); i++) {
+            remove(found.from(i), found.to(i));
+        }
+        return found.count();
     }
 
     void clear() {
@@ -168,6 +194,7 @@ final class WaitingRuns {
         used = 0;
         count = 0;
         parked = 0;
+        behind = 0;
         idleChunks = 0;
         idleUntilMs = Long.MAX_VALUE;
         nextUpcomingMs = UNKNOWN;
@@ -234,7 +261,7 @@ final class WaitingRuns {
                 nextUpcomingMs = Math.min(nextUpcomingMs, upcoming[c]);
             }
         }
-        return nextUpcomingMs;
+        return nextUpcomingMs == BEHIND ? Long.MAX_VALUE : nextUpcomingMs;
     }
 
     /** For tests of memory use: returns the number of chunks. */

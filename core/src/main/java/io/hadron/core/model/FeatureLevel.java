@@ -18,6 +18,8 @@ import java.util.List;
  * <tr><td>3</td><td>metadata: commands for new terms name the learners that their sender knew</td></tr>
  * <tr><td>4</td><td>transactions: the namespace _hadron, intents, control batches 101 and 102,
  *     their messages between nodes, consumer entries 13 to 16, snapshots of version 3</td></tr>
+ * <tr><td>5</td><td>OutTable streams with their state keys; groups ordered by key; batches with
+ *     delayed records; consumer entries 18 to 21, snapshots of version 4</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -25,10 +27,13 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 4;
+    public static final int NEWEST = 5;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
+
+    /** The first level with OutTable streams, ordering by key and delayed events. */
+    public static final int IDS_KEYS_DELAYS = 5;
 
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
@@ -37,7 +42,8 @@ public final class FeatureLevel {
                             + " it is sent",
                     "a copy that has just become complete still counts when its partition gets another"
                             + " leader at that moment",
-                    "clients can use transactions");
+                    "clients can use transactions",
+                    "OutTable streams, key-ordered groups and delayed events can be used");
 
     private FeatureLevel() {}
 

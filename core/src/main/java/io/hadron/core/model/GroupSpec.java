@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadLetter stream in the same namespace that receives messages which failed too often;
  *     null = none
  * @param start position at which a new group begins; ignored for an existing group
+ * @param onFailure only used with ordering by key
  */
 public record GroupSpec(
         ObjectName stream,
@@ -19,13 +20,25 @@ public record GroupSpec(
         DeliveryPolicy delivery,
         @Nullable ObjectName deadLetter,
         StartPosition start,
-        OpenTransactions openTransactions) {
+        OpenTransactions openTransactions,
+        OnFailure onFailure) {
     public GroupSpec {
         if (stream.equals(deadLetter)) {
             throw new IllegalArgumentException(
                     "deadLetter names the group's own stream: the group would consume its own dead"
                             + " letters without end");
         }
+    }
+
+    /** A group with the default for {@code onFailure}. */
+    public GroupSpec(
+            ObjectName stream,
+            Ordering ordering,
+            DeliveryPolicy delivery,
+            @Nullable ObjectName deadLetter,
+            StartPosition start,
+            OpenTransactions openTransactions) {
+        this(stream, ordering, delivery, deadLetter, start, openTransactions, OnFailure.HOLD);
     }
 
     /** All defaults. A new group begins at the first record, as users of a work queue expect. */
@@ -58,6 +71,10 @@ public record GroupSpec(
         public static final int MAX_IN_FLIGHT = 1_000_000;
         public static final int MAX_DELIVERIES = 1_000_000;
         public static final int MAX_OUTSTANDING = 10_000_000;
+
+        /** The default with ordering by key, where an outstanding message takes more memory. */
+        public static final int KEYED_OUTSTANDING = 100_000;
+
         public static final Duration MIN_ACK_TIMEOUT = Duration.ofMillis(100);
         public static final Duration MAX_ACK_TIMEOUT = Duration.ofDays(7);
         public static final DeliveryPolicy DEFAULT =

@@ -6,17 +6,15 @@ import java.util.Optional;
 /** The order that a consumer group keeps while messages are redelivered. */
 public enum Ordering {
     /** No order: a failing message does not delay other messages. */
-    NONE("none", true),
+    NONE("none"),
 
     /** Order per key: a failing message delays only messages with the same key. */
-    KEY("key", false);
+    KEY("key");
 
     private final String text;
-    private final boolean available;
 
-    Ordering(String text, boolean available) {
+    Ordering(String text) {
         this.text = text;
-        this.available = available;
     }
 
     public static Optional<Ordering> of(String text) {
@@ -25,10 +23,5 @@ public enum Ordering {
 
     public String text() {
         return text;
-    }
-
-    /** Whether this version supports the value. */
-    public boolean available() {
-        return available;
     }
 }

@@ -3,20 +3,18 @@ package io.hadron.core.model;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** How a stream assigns offsets. */
+/** The types of streams. */
 public enum StreamType {
-    /** Offsets follow the order of arrival. */
-    STANDARD("Standard", true),
+    /** Stores every record that it gets. */
+    STANDARD("Standard"),
 
-    /** One partition. Producers assign unique record ids. */
-    OUT_TABLE("OutTable", false);
+    /** Has one partition, and stores one record for each id that producers assign. */
+    OUT_TABLE("OutTable");
 
     private final String text;
-    private final boolean available;
 
-    StreamType(String text, boolean available) {
+    StreamType(String text) {
         this.text = text;
-        this.available = available;
     }
 
     /** Finds a type by the {@code type} field of a document. The spelling must match exactly. */
@@ -27,10 +25,5 @@ public enum StreamType {
     /** Returns the name used in documents. */
     public String text() {
         return text;
-    }
-
-    /** Whether this version supports the type. */
-    public boolean available() {
-        return available;
     }
 }

@@ -21,6 +21,7 @@ public final class Statements {
         private final boolean batch;
         private long offset = NO_OFFSET;
         private boolean held;
+        private boolean duplicate;
 
         private Statement(long group, boolean batch) {
             this.group = group;
@@ -57,6 +58,18 @@ public final class Statements {
         statement.held |= committed;
         advance();
         return true;
+    }
+
+    /**
+     * Registers that an OutTable stream had the only record of a batch already. The batch then has
+     * the offset of that record.
+     */
+    public void duplicate(int number) {
+        all.get(number).duplicate = true;
+    }
+
+    public boolean isDuplicate(int number) {
+        return all.get(number).duplicate;
     }
 
     private void advance() {
@@ -100,12 +113,18 @@ public final class Statements {
     @Nullable List<Part> parts() {
         Invariant.check(held == all.size(), "statement %d is not held", held);
         Map<Long, List<Long>> offsets = new TreeMap<>();
+        Map<Long, Long> lastAppended = new TreeMap<>();
         for (Statement statement : all) {
             List<Long> before = offsets.computeIfAbsent(statement.group, _ -> new ArrayList<>(1));
             if (statement.batch) {
-                if (!before.isEmpty() && before.getLast() >= statement.offset) {
+                Long last =
+                        statement.duplicate
+                                ? null
+                                : lastAppended.put(statement.group, statement.offset);
+                if (last != null && last >= statement.offset) {
                     return null;
                 }
+                // A duplicate is named, too: the first record may be an intent of this transaction.
                 before.add(statement.offset);
             }
         }

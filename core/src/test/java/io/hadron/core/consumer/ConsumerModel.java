@@ -56,6 +56,8 @@ final class ConsumerModel {
                     ConsumerInput.EndLocks _,
                     ConsumerInput.RecordsDecided _ ->
                     throw new AssertionError("the model has no transactions");
+            case ConsumerInput.CancelDelayed _, ConsumerInput.LanesCommitted _ ->
+                    throw new AssertionError("the model has no keys and no delays");
             case ConsumerInput.GroupConfigured in -> configure(in);
             case ConsumerInput.DeleteGroup in -> groups.remove(in.group());
             case ConsumerInput.MemberJoined in -> {

@@ -262,6 +262,7 @@ final class ConsumerRig {
                                                             + ", stale "
                                                             + r.stale()
                                                     : "settled " + r.applied()));
+            case ConsumerEffect.Barrier _, ConsumerEffect.LanesMoved _ -> {}
             case ConsumerEffect.CommitApplied _, ConsumerEffect.CreditChanged _ ->
                     say.accept(effect.toString());
             case ConsumerEffect.Reply r -> {

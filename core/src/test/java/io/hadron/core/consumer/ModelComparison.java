@@ -39,6 +39,8 @@ final class ModelComparison {
                 switch (fate) {
                     case OffsetFate.Undecided _, OffsetFate.LockedBy _ ->
                             throw new AssertionError("the model has no transactions");
+                    case OffsetFate.BehindKey _, OffsetFate.Delayed _ ->
+                            throw new AssertionError("the model has no keys and no delays");
                     case OffsetFate.BelowLowMark f -> place == null && offset < model.lowMark;
                     case OffsetFate.AheadOfHead f -> place == null && offset >= group.head;
                     case OffsetFate.Finished f -> place == null && offset < group.head;

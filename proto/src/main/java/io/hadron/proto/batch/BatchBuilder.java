@@ -29,6 +29,7 @@ public final class BatchBuilder {
     private int count;
     private long baseTimestamp;
     private long maxTimestamp;
+    private boolean delays;
 
     public BatchBuilder(BatchCodec codec) {
         this.codec = codec;
@@ -101,6 +102,7 @@ public final class BatchBuilder {
         count = 0;
         baseTimestamp = 0;
         maxTimestamp = 0;
+        delays = false;
         return this;
     }
 
@@ -211,7 +213,7 @@ public final class BatchBuilder {
         }
         Compression used =
                 compression == Compression.NONE ? compression : compress(target, compression);
-        putHeader(target, used.id() | flags);
+        putHeader(target, used.id() | flags | (delays ? RecordBatchLayout.DELAYS_FLAG : 0));
         BatchView.putProducer(target, start, producer);
         BatchView.putCrc(target, start, at);
         buffer = null;
@@ -305,11 +307,12 @@ public final class BatchBuilder {
         return next + size;
     }
 
-    private static int putHeaders(ByteBuffer target, int index, List<RecordHeader> headers) {
+    private int putHeaders(ByteBuffer target, int index, List<RecordHeader> headers) {
         int count = headers.size();
         int next = Varints.put(target, index, count);
         for (int i = 0; i < count; i++) {
             RecordHeader header = headers.get(i);
+            delays |= header.key().equals(ReservedHeaders.DELIVER_AT);
             next = Varints.put(target, next, Utf8.size(header.key()));
             next = Utf8.put(target, next, header.key());
             next = putBytes(target, next, header.value());

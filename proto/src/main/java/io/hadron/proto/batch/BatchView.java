@@ -151,6 +151,10 @@ public final class BatchView {
         return (attributes() & RecordBatchLayout.CONTROL_FLAG) != 0;
     }
 
+    public boolean hasDelays() {
+        return (attributes() & RecordBatchLayout.DELAYS_FLAG) != 0;
+    }
+
     public int lastOffsetDelta() {
         return buffer.getInt(start + RecordBatchLayout.LAST_OFFSET_DELTA);
     }

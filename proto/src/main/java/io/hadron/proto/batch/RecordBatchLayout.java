@@ -71,8 +71,19 @@ public final class RecordBatchLayout {
 
     public static final int TRANSACTIONAL_FLAG = 0x10;
     public static final int CONTROL_FLAG = 0x20;
+
+    /**
+     * Some records have the header {@link ReservedHeaders#DELIVER_AT}. Without this flag, brokers
+     * do not look for it.
+     */
+    public static final int DELAYS_FLAG = 0x80;
+
     static final int KNOWN_ATTRIBUTES =
-            COMPRESSION_MASK | LOG_APPEND_TIME_FLAG | TRANSACTIONAL_FLAG | CONTROL_FLAG;
+            COMPRESSION_MASK
+                    | LOG_APPEND_TIME_FLAG
+                    | TRANSACTIONAL_FLAG
+                    | CONTROL_FLAG
+                    | DELAYS_FLAG;
 
     public static final long NO_PRODUCER_ID = -1;
     public static final short NO_PRODUCER_EPOCH = -1;

@@ -116,12 +116,46 @@ public final class RecordView {
         return headers;
     }
 
-    private byte @Nullable [] read(RecordInput input) {
+    /**
+     * Returns the value of the first header with this ASCII name as a slice of the reader's memory,
+     * or null.
+     */
+    public @Nullable ByteBuffer header(String name) {
+        RecordInput input = headersInput;
+        input.open(buffer, headersAt, end);
+        for (int left = input.readVarint(); left > 0; left--) {
+            int keySize = readSize(input);
+            boolean found = keySize == name.length() && startsWith((int) input.position(), name);
+            input.skip(Math.max(keySize, 0));
+            int size = readSize(input);
+            if (found) {
+                return size < 0 ? null : buffer.slice((int) input.position(), size);
+            }
+            input.skip(Math.max(size, 0));
+        }
+        return null;
+    }
+
+    private boolean startsWith(int from, String ascii) {
+        for (int i = 0; i < ascii.length(); i++) {
+            if (buffer.get(from + i) != ascii.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int readSize(RecordInput input) {
         int size = input.readVarint();
-        int from = (int) input.position();
-        if (size < -1 || size > end - from) {
+        if (size < -1 || size > end - input.position()) {
             throw corrupt("header part of " + size + " bytes");
         }
+        return size;
+    }
+
+    private byte @Nullable [] read(RecordInput input) {
+        int size = readSize(input);
+        int from = (int) input.position();
         input.skip(Math.max(size, 0));
         return copy(from, size);
     }

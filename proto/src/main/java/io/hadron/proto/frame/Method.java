@@ -63,6 +63,12 @@ public enum Method {
     EXPLAIN(35),
     /** TrimRequest, TrimResponse. */
     TRIM(36),
+    /** DelayedRequest, DelayedResponse. */
+    GROUP_DELAYED(37),
+    /**
+     * DelayedRequest, an empty DelayedResponse. Finishes a delayed message without delivering it.
+     */
+    GROUP_CANCEL(38),
 
     /** Lists the unfinished transactions of one controller. */
     TX_LIST(40),

@@ -118,7 +118,7 @@ class BatchValidatorTest {
             assertThat(problemOf(lie(b -> b.putShort(RecordBatchLayout.ATTRIBUTES, attributes))))
                     .isEqualTo(BatchProblem.CODEC);
         }
-        for (int bit = 6; bit < 16; bit++) {
+        for (int bit : new int[] {6, 8, 9, 10, 11, 12, 13, 14, 15}) {
             short attributes = (short) (1 << bit);
             assertThat(problemOf(lie(b -> b.putShort(RecordBatchLayout.ATTRIBUTES, attributes))))
                     .isEqualTo(BatchProblem.ATTRIBUTES);

@@ -3,15 +3,19 @@ package io.hadron.raft.codec;
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamType;
+import io.hadron.proto.wire.CrcDedupe;
 import io.hadron.proto.wire.CrcGroupSpec;
+import io.hadron.proto.wire.CrcOnFailure;
 import io.hadron.proto.wire.CrcOpenTransactions;
 import io.hadron.proto.wire.CrcOrdering;
 import io.hadron.proto.wire.CrcPosition;
@@ -46,6 +50,14 @@ final class SpecCodec {
         if (size != null) {
             out.setRetentionBytes(size.bytes());
         }
+        Dedupe dedupe = wish.dedupe();
+        if (dedupe != null) {
+            out.setDedupe(
+                    CrcDedupe.newBuilder()
+                            .setIntegers(dedupe.ids() == Dedupe.IdKind.INTEGER)
+                            .setHorizonMs(dedupe.horizon().toMillis())
+                            .setMaxIds(dedupe.maxIds()));
+        }
         return out.build();
     }
 
@@ -66,7 +78,15 @@ final class SpecCodec {
                 spec.hasPartitions() ? spec.getPartitions() : null,
                 spec.hasReplicas() ? spec.getReplicas() : null,
                 retention,
-                new DataSize(spec.getMaxRecordBytes()));
+                new DataSize(spec.getMaxRecordBytes()),
+                spec.hasDedupe() ? dedupe(spec.getDedupe()) : null);
+    }
+
+    private static Dedupe dedupe(CrcDedupe stored) {
+        return new Dedupe(
+                stored.getIntegers() ? Dedupe.IdKind.INTEGER : Dedupe.IdKind.TEXT,
+                Duration.ofMillis(stored.getHorizonMs()),
+                stored.getMaxIds());
     }
 
     static CrcGroupSpec encode(GroupSpec spec) {
@@ -78,6 +98,12 @@ final class SpecCodec {
                                 switch (spec.ordering()) {
                                     case NONE -> CrcOrdering.CRC_ORDERING_NONE;
                                     case KEY -> CrcOrdering.CRC_ORDERING_KEY;
+                                })
+                        .setOnFailure(
+                                switch (spec.onFailure()) {
+                                    case HOLD -> CrcOnFailure.CRC_FAILURE_HOLD;
+                                    case SKIP -> CrcOnFailure.CRC_FAILURE_SKIP;
+                                    case DEAD_LETTER -> CrcOnFailure.CRC_FAILURE_DEAD_LETTER;
                                 })
                         .setMaxInFlight(delivery.maxInFlight())
                         .setMaxDeliveries(delivery.maxDeliveries())
@@ -138,7 +164,17 @@ final class SpecCodec {
                 delivery(spec),
                 deadLetter,
                 start,
-                open);
+                open,
+                onFailure(spec));
+    }
+
+    private static OnFailure onFailure(CrcGroupSpec spec) {
+        return switch (spec.getOnFailure()) {
+            case CRC_FAILURE_HOLD -> OnFailure.HOLD;
+            case CRC_FAILURE_SKIP -> OnFailure.SKIP;
+            case CRC_FAILURE_DEAD_LETTER -> OnFailure.DEAD_LETTER;
+            case UNRECOGNIZED -> throw ValueCodec.unknown("onFailure", spec);
+        };
     }
 
     private static DeliveryPolicy delivery(CrcGroupSpec spec) {

@@ -1,6 +1,7 @@
 package io.hadron.server.request;
 
 import io.hadron.control.session.Failures;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchCodec;
@@ -16,6 +17,7 @@ import io.hadron.server.config.LimitsConfig;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ final class BatchChecks {
 
     private final LimitsConfig node;
     private final LongSupplier latestMs;
+    private final IntSupplier featureLevel;
     private final ThreadLocal<Tools> tools = ThreadLocal.withInitial(Tools::new);
 
     /**
@@ -50,7 +53,8 @@ final class BatchChecks {
      *
      * @param latestMs the latest time on the clocks of all nodes
      */
-    BatchChecks(LimitsConfig node, LongSupplier latestMs) {
+    BatchChecks(LimitsConfig node, LongSupplier latestMs, IntSupplier featureLevel) {
+        this.featureLevel = featureLevel;
         this.node = node;
         this.latestMs = latestMs;
     }
@@ -88,7 +92,9 @@ final class BatchChecks {
         return switch (validator.validate(bytes, 0)) {
             case BatchOutcome.Valid valid -> {
                 checkTime(valid.first().maxTimestamp());
-                yield info(valid.first(), BatchView.of(bytes, 0).isTransactional());
+                BatchView batch = BatchView.of(bytes, 0);
+                checkLevel(batch);
+                yield info(valid.first(), batch.isTransactional());
             }
             case BatchOutcome.Invalid invalid ->
                     throw new RequestFailure(
@@ -111,6 +117,19 @@ final class BatchChecks {
                     "a record's timestamp is "
                             + ahead / 60_000
                             + " minutes ahead of the clocks of all nodes; at most a day is allowed. Check the clock of the producer");
+        }
+    }
+
+    /** A leader of an older version would deliver delayed records at once. */
+    private void checkLevel(BatchView batch) throws RequestFailure {
+        if (batch.hasDelays() && featureLevel.getAsInt() < FeatureLevel.IDS_KEYS_DELAYS) {
+            throw new RequestFailure(
+                    Failures.builder(
+                                    ErrorCode.NOT_AVAILABLE_YET,
+                                    "delayed events need feature level "
+                                            + FeatureLevel.IDS_KEYS_DELAYS)
+                            .setAdvice("Raise the level with: hadron cluster upgrade")
+                            .build());
         }
     }
 

@@ -91,6 +91,7 @@ final class ClusterAnswers {
                                                 stream.spec().maxRecordSize().bytes()));
         Duration kept = stream.spec().retention().time();
         info.setRetentionMs(kept == null ? 0 : kept.toMillis());
+        info.setOutTable(stream.spec().dedupe() != null);
         for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
             info.addPartitions(
                     PartitionInfo.newBuilder()

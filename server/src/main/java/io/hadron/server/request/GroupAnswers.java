@@ -1,19 +1,22 @@
 package io.hadron.server.request;
 
 import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.consumer.DelayedMessages;
+import io.hadron.control.consumer.Explanations;
 import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.consumer.OffsetFate;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.DelayedRequest;
+import io.hadron.proto.wire.DelayedResponse;
 import io.hadron.proto.wire.ExplainRequest;
 import io.hadron.proto.wire.ExplainResponse;
 import io.hadron.proto.wire.Failure;
@@ -27,6 +30,7 @@ import io.hadron.proto.wire.TrimRequest;
 import io.hadron.proto.wire.TrimResponse;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Answers requests on consumer groups, and requests to trim a partition. */
@@ -96,34 +100,51 @@ final class GroupAnswers {
     }
 
     ExplainResponse explain(ExplainRequest request) throws RequestFailure, InterruptedException {
-        StreamController partition = partition(request.getGroup());
-        GroupInfo group =
-                find(partition.place().name().namespace().value(), request.getConsumerGroup());
-        ConsumerController consumers = partitions.consumersOf(request.getGroup());
-        if (consumers == null || !group.streamId().equals(partition.place().stream())) {
+        Part part = part(request.getGroup(), request.getConsumerGroup());
+        return part.ask(reply ->
+                new Explanations(part.consumers(), part.group(), reply::failure)
+                        .explain(request.getOffset(), reply::value));
+    }
+
+    DelayedResponse delayed(DelayedRequest request) throws RequestFailure, InterruptedException {
+        Part part = part(request.getGroup(), request.getConsumerGroup());
+        return part.ask(
+                reply -> part.delayed(reply).list(Math.max(0, request.getOffset()), reply::value));
+    }
+
+    DelayedResponse cancel(DelayedRequest request) throws RequestFailure, InterruptedException {
+        Part part = part(request.getGroup(), request.getConsumerGroup());
+        return part.ask(reply ->
+                part.delayed(reply)
+                        .cancel(
+                                request.getOffset(),
+                                () -> reply.value(DelayedResponse.getDefaultInstance())));
+    }
+
+    /** A group on one partition. */
+    private record Part(GroupInfo group, ConsumerController consumers) {
+        <T> T ask(Consumer<ShardCalls.Reply<T>> question)
+                throws RequestFailure, InterruptedException {
+            return ShardCalls.await(ShardCalls.ask(consumers.partition().shard(), question));
+        }
+
+        DelayedMessages delayed(ShardCalls.Reply<?> reply) {
+            return new DelayedMessages(consumers, group.id(), reply::failure);
+        }
+    }
+
+    private Part part(long controlGroup, String name) throws RequestFailure, InterruptedException {
+        StreamController partition = partition(controlGroup);
+        GroupInfo group = find(partition.place().name().namespace().value(), name);
+        ConsumerController consumers = partitions.consumersOf(controlGroup);
+        if (!group.streamId().equals(partition.place().stream())) {
             throw unknownGroup(group.name().toString());
         }
-        return ShardCalls.await(
-                ShardCalls.<ExplainResponse>ask(
-                        partition.shard(),
-                        reply -> {
-                            OffsetFate found =
-                                    consumers.isLeading()
-                                            ? consumers
-                                                    .machine()
-                                                    .explain(group.id(), request.getOffset())
-                                            : null;
-                            if (found == null) {
-                                reply.failure(
-                                        Failures.of(
-                                                ErrorCode.UNAVAILABLE,
-                                                "the group is not ready on this partition"));
-                            } else {
-                                reply.value(
-                                        GroupWire.explain(
-                                                found, group, partition, request.getOffset()));
-                            }
-                        }));
+        if (consumers == null) {
+            throw new RequestFailure(
+                    ErrorCode.UNAVAILABLE, "the group is starting on " + partition.place());
+        }
+        return new Part(group, consumers);
     }
 
     TrimResponse trim(TrimRequest request) throws RequestFailure, InterruptedException {
@@ -183,7 +204,7 @@ final class GroupAnswers {
                         -1,
                         (consumers, reply) ->
                                 GroupOperations.figures(
-                                        consumers, group.id(), reply::value, reply::failure));
+                                        consumers, group, reply::value, reply::failure));
         return GroupWire.info(
                 group, metadata.get().stream(group.streamId()), figures.without(without));
     }

@@ -1,11 +1,14 @@
 package io.hadron.server.request;
 
 import io.hadron.control.node.Partitions;
+import io.hadron.control.stream.IdState;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.partition.ids.IdIndex;
+import io.hadron.proto.wire.IdStatus;
 import io.hadron.proto.wire.PartitionStatus;
 import io.hadron.storage.LogBounds;
 import java.util.ArrayList;
@@ -55,6 +58,15 @@ final class PartitionAnswers {
     private static PartitionStatus complete(
             PartitionStatus.Builder status, StreamController partition, boolean majority) {
         LogBounds bounds = partition.shard().store().bounds(partition.log().group());
+        IdState ids = partition.ids();
+        if (ids != null) {
+            IdIndex index = ids.index();
+            status.setIds(
+                    IdStatus.newBuilder()
+                            .setEntries(index.entries())
+                            .setBytes(index.bytes())
+                            .setFloor(index.floor()));
+        }
         return status.setServing(majority && partition.isServing())
                 .setLowMark(partition.log().lowMark())
                 .setCommittedEnd(partition.log().committedEnd())

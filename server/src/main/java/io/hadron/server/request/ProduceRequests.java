@@ -11,6 +11,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.IdVerdict;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.server.session.Request;
@@ -69,7 +70,11 @@ final class ProduceRequests {
                         StreamController.level(header.getAcks()),
                         Math.clamp(timeout, 1, MAX_TIMEOUT_MS),
                         new ProduceResponder(
-                                request.session(), request.correlation(), batch, received),
+                                request.session(),
+                                request.correlation(),
+                                batch,
+                                received,
+                                header.getKnowsIds()),
                         request::release);
         partition.shard().executeHere(() -> partition.produce(call));
     }
@@ -79,9 +84,15 @@ final class ProduceRequests {
         private final long correlation;
         private final BatchInfo batch;
         private final long receivedNanos;
+        private final boolean knowsIds;
 
         private ProduceResponder(
-                Session session, long correlation, BatchInfo batch, long receivedNanos) {
+                Session session,
+                long correlation,
+                BatchInfo batch,
+                long receivedNanos,
+                boolean knowsIds) {
+            this.knowsIds = knowsIds;
             this.session = session;
             this.correlation = correlation;
             this.batch = batch;
@@ -107,7 +118,18 @@ final class ProduceRequests {
 
         @Override
         public void failed(Failure failure) {
-            session.fail(Method.PRODUCE, correlation, failure);
+            if (knowsIds && failure.getIdsCount() > 0) {
+                if (failure.getIdsList().stream().anyMatch(IdVerdict::hasStoredAt)) {
+                    traffic.duplicate();
+                }
+                session.respond(
+                        Method.PRODUCE,
+                        correlation,
+                        ProduceResponse.newBuilder().addAllLeftOut(failure.getIdsList()).build(),
+                        List.of());
+            } else {
+                session.fail(Method.PRODUCE, correlation, failure);
+            }
         }
     }
 }

@@ -15,6 +15,7 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.AllocateProducerResponse;
 import io.hadron.proto.wire.AuditRequest;
 import io.hadron.proto.wire.ChangeRequest;
+import io.hadron.proto.wire.DelayedRequest;
 import io.hadron.proto.wire.DeleteRequest;
 import io.hadron.proto.wire.DescribeRequest;
 import io.hadron.proto.wire.ExplainRequest;
@@ -77,7 +78,11 @@ public final class Requests {
         this.metadata = metadata;
         this.fresh = new FreshMetadata(node.controller());
         PartitionLookup lookup = new PartitionLookup(partitions, metadata);
-        BatchChecks checks = new BatchChecks(config.limits(), node.cluster()::latestTimeMs);
+        BatchChecks checks =
+                new BatchChecks(
+                        config.limits(),
+                        node.cluster()::latestTimeMs,
+                        () -> metadata.get().featureLevel());
         this.produce = new ProduceRequests(lookup, checks, traffic);
         this.transact = new TransactionRequests(lookup, checks);
         this.transactions = new TransactionAnswers(lookup, fresh, commands, watch);
@@ -154,6 +159,8 @@ public final class Requests {
                 blocking(Method.GROUP_PAUSE, GroupRequest.parser(), groups::pause),
                 blocking(Method.GROUP_RESUME, GroupRequest.parser(), groups::resume),
                 blocking(Method.GROUP_SEEK, GroupSeekRequest.parser(), groups::seek),
+                blocking(Method.GROUP_DELAYED, DelayedRequest.parser(), groups::delayed),
+                blocking(Method.GROUP_CANCEL, DelayedRequest.parser(), groups::cancel),
                 blocking(Method.EXPLAIN, ExplainRequest.parser(), groups::explain),
                 blocking(Method.TRIM, TrimRequest.parser(), groups::trim),
                 // Nodes and the cluster

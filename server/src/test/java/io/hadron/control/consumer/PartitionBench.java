@@ -19,9 +19,14 @@ import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
+import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
+import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
@@ -330,5 +335,14 @@ final class PartitionBench implements AutoCloseable {
     public void close() throws InterruptedException {
         shard.close();
         assertThat(defects).isEmpty();
+    }
+
+    /** Returns a group that the partition does not know. */
+    static SchemaObject.GroupInfo unconfiguredGroup() {
+        return new SchemaObject.GroupInfo(
+                ObjectMeta.created(new ObjectId(77), Labels.NONE, null, 0),
+                QualifiedName.of("default", "late"),
+                new ObjectId(1),
+                GroupSpec.of(new ObjectName("orders")));
     }
 }

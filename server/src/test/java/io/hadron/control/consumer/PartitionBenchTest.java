@@ -486,7 +486,7 @@ class PartitionBenchTest {
             bench.on(() ->
                     GroupOperations.figures(
                             bench.consumers,
-                            new ObjectId(77),
+                            PartitionBench.unconfiguredGroup(),
                             figures -> {
                                 throw new AssertionError("figures of nothing: " + figures);
                             },

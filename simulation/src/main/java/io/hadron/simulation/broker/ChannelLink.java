@@ -7,6 +7,9 @@ import io.hadron.control.consumer.Settlements;
 import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.stream.IdState;
+import io.hadron.control.stream.ProduceAnswer;
+import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.ReadChannel;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionCall;
@@ -14,12 +17,16 @@ import io.hadron.control.transaction.TransactionChannel;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.control.transaction.TransactionDesk;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.ids.RecordId;
 import io.hadron.proto.TransactionIds;
+import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.proto.wire.SettleRequest;
 import io.hadron.proto.wire.Settlement;
 import io.hadron.proto.wire.TxRequest;
@@ -51,6 +58,7 @@ public final class ChannelLink extends SimSession {
 
     private static final long CHANNEL = 1;
     private static final int CREDIT = 6;
+    private static final int MOST_IDS = 200;
     private static final int SILENCE_MS = 1_500;
 
     private final Broker broker;
@@ -61,6 +69,7 @@ public final class ChannelLink extends SimSession {
     private final SimRecords records = new SimRecords();
     private final ClientChannel channel = new ClientChannel(this, CHANNEL, () -> {});
     private final Map<Long, Listener> listeners = new HashMap<>();
+    private final Map<Long, Long> lastOffsets = new HashMap<>();
     private long lastCall = CHANNEL;
     private long heardMs;
     private boolean broken;
@@ -169,6 +178,85 @@ public final class ChannelLink extends SimSession {
                 onPush = header -> recordOvertaking(consumers.partition(), (Delivery) header);
             }
         });
+    }
+
+    /**
+     * Publishes rows to an OutTable stream. The answer is a {@link ProduceResponse} or a {@link
+     * Failure}.
+     */
+    public void produce(List<SimRow> rows, Listener answer) {
+        long number = expect(answer);
+        call(() -> {
+            StreamController partition = broker.partitions().partition(group);
+            if (partition == null) {
+                refuse();
+                return;
+            }
+            long now = broker.life().clockMs();
+            Payload payload =
+                    broker.buffers()
+                            .own(
+                                    records.encode(
+                                            rows.stream().map(SimRow::value).toList(),
+                                            ProducerStamp.NONE,
+                                            now));
+            AckLevel level =
+                    broker.bug() == PlantedBug.DUPLICATE_ID_CONFIRMED_EARLY
+                                    && hasAny(partition, rows)
+                            ? AckLevel.WRITE
+                            : AckLevel.MAJORITY;
+            if (broker.bug() == PlantedBug.ID_NOT_FREED) {
+                keepDroppedIds(partition);
+            }
+            partition.produce(
+                    new ProduceCall(
+                            BatchInfo.plain(rows.size(), payload.size(), now),
+                            payload,
+                            level,
+                            SILENCE_MS,
+                            new ProduceAnswer() {
+                                @Override
+                                public void acked(long baseOffset, long term, boolean duplicate) {
+                                    broker.life().pass(CrashPoint.BEFORE_RECEIPT);
+                                    tell(
+                                            number,
+                                            ProduceResponse.newBuilder()
+                                                    .setBaseOffset(baseOffset)
+                                                    .build(),
+                                            List.of());
+                                }
+
+                                @Override
+                                public void failed(Failure failure) {
+                                    tell(number, failure, List.of());
+                                }
+                            },
+                            payload::release));
+        });
+    }
+
+    /** Puts the ids of rolled-back integers into the index again. */
+    private void keepDroppedIds(StreamController partition) {
+        IdState ids = Objects.requireNonNull(partition.ids());
+        for (long id = 0; id < MOST_IDS; id++) {
+            long offset = ids.offsetOf(Long.toString(id));
+            if (offset >= 0) {
+                lastOffsets.put(id, offset);
+            } else if (lastOffsets.containsKey(id)
+                    && partition.intents().isDropped(lastOffsets.get(id))) {
+                ids.index()
+                        .add(
+                                RecordId.ofInteger(id),
+                                lastOffsets.get(id),
+                                0,
+                                broker.life().clockMs());
+            }
+        }
+    }
+
+    private static boolean hasAny(StreamController partition, List<SimRow> rows) {
+        IdState ids = Objects.requireNonNull(partition.ids());
+        return rows.stream().anyMatch(row -> ids.offsetOf(Long.toString(row.id())) >= 0);
     }
 
     private void recordOvertaking(StreamController partition, Delivery push) {

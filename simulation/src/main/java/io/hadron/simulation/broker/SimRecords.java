@@ -44,7 +44,10 @@ public final class SimRecords {
         builder.begin(ByteBuffer.allocate(MOST_BYTES));
         for (String value : values) {
             byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-            if (!builder.tryAppend(timestampMs, (byte[]) null, bytes, List.of())) {
+            SimRow row = SimRow.of(value);
+            byte[] key = row == null ? null : row.key().getBytes(StandardCharsets.UTF_8);
+            if (!builder.tryAppend(
+                    timestampMs, key, bytes, row == null ? List.of() : row.headers())) {
                 throw new IllegalArgumentException("too many values for one batch");
             }
         }

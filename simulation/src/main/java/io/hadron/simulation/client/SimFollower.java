@@ -5,6 +5,7 @@ import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.ReadOpened;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.SimRecords;
+import io.hadron.simulation.broker.SimRow;
 import io.hadron.simulation.history.Observation.Written;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -50,7 +51,8 @@ public final class SimFollower {
         }
         for (ByteBuffer batch : batches) {
             for (SimRecords.Fetched record : records.decode(batch)) {
-                if (record.headers().isEmpty()) { // dead letters have headers
+                if (record.headers().isEmpty()
+                        || SimRow.of(record.value()) != null) { // dead letters have headers
                     shown.accept(written(partition, record));
                 }
             }

@@ -1,6 +1,7 @@
 package io.hadron.simulation.cluster;
 
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.broker.Audit;
 import io.hadron.simulation.broker.Broker;
@@ -9,6 +10,7 @@ import io.hadron.simulation.broker.MemoryCheck;
 import io.hadron.simulation.broker.Retention;
 import io.hadron.simulation.crc.CrcPort;
 import io.hadron.simulation.crc.GroupView;
+import io.hadron.simulation.crc.Load;
 import io.hadron.simulation.crc.SimCrc;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
@@ -56,7 +58,7 @@ public final class Cluster implements Directory {
             Dice dice,
             History history,
             PlantedBug bug,
-            boolean transactions) {
+            Load load) {
         this.scheduler = scheduler;
         this.faults = faults;
         this.dice = dice;
@@ -66,7 +68,14 @@ public final class Cluster implements Directory {
         ids.forEach(id -> nodes.put(id, new SimNode(id)));
         this.present = ids;
         this.voters = new Voters(ids);
-        var crc = new SimCrc(size.nodes(), size.replicas(), transactions);
+        var crc =
+                new SimCrc(
+                        size.nodes(),
+                        size.replicas(),
+                        load,
+                        load == Load.OUT_TABLE && dice.chance(0.5)
+                                ? Dedupe.IdKind.INTEGER
+                                : Dedupe.IdKind.TEXT);
         this.port = new CrcPort(crc, scheduler, links, dice.split());
         this.audit = new Audit(crc, this);
         var wires = new Broker.Wires(new Network(scheduler, faults), links, port);

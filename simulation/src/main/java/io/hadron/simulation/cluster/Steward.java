@@ -13,6 +13,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.simulation.crc.GroupView;
 import io.hadron.simulation.crc.SimCrc;
+import io.hadron.simulation.crc.TableSetup;
 import io.hadron.simulation.crc.TransactionSetup;
 import io.hadron.simulation.sabotage.GroupIds;
 import io.hadron.simulation.sabotage.PlantedBug;
@@ -258,6 +259,10 @@ public final class Steward {
         if (more != null) {
             all.add(List.of(more.ledger(), more.ledgerConsumers()));
             all.add(List.of(more.controller()));
+        }
+        TableSetup table = crc().table();
+        if (table != null) {
+            all.add(List.of(table.partition(), table.consumers()));
         }
         return all;
     }

@@ -15,6 +15,7 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.Transition;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
@@ -117,6 +118,45 @@ final class Founding {
                 id("waiting"));
     }
 
+    /** Adds an OutTable stream with a group that is ordered by key. */
+    TableSetup addTable(int replicas, Dedupe.IdKind ids) {
+        var wish =
+                new StreamWish(
+                        StreamType.OUT_TABLE,
+                        1,
+                        replicas,
+                        Retention.UNLIMITED,
+                        StreamSpec.DEFAULT_MAX_RECORD_SIZE,
+                        new Dedupe(ids, Dedupe.DEFAULT.horizon(), Dedupe.DEFAULT.maxIds()));
+        var delivery =
+                new DeliveryPolicy(
+                        20,
+                        DeliveryPolicy.MAX_DELIVERIES,
+                        SEQUENCE.backoff(),
+                        Duration.ofMillis(700),
+                        1_000);
+        var spec =
+                new GroupSpec(
+                        new ObjectName("table"),
+                        Ordering.KEY,
+                        delivery,
+                        null,
+                        new StartPosition.First(),
+                        OpenTransactions.SKIP);
+        List<DesiredObject> wishes =
+                List.of(
+                        new DesiredStream(name("table"), Labels.NONE, wish, Origin.NONE),
+                        new DesiredGroup(name("keyed"), Labels.NONE, spec, Origin.NONE));
+        apply(
+                MetadataCommand.ApplyChangeSet.of(
+                        ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
+        return new TableSetup(
+                only(ControlGroupKind.SPC, "table"),
+                only(ControlGroupKind.SCC, "table"),
+                id("keyed"),
+                ids);
+    }
+
     /** A group that never gives a message up. */
     private static DesiredGroup endless(String name, String stream, OpenTransactions mode) {
         var delivery =
@@ -175,7 +215,12 @@ final class Founding {
         return MetadataCommand.ApplyChangeSet.of(
                 ChangeSet.apply(
                         "replicas" + version,
-                        List.of(stream(stream.name(), count)),
+                        List.of(
+                                new DesiredStream(
+                                        stream.name(),
+                                        Labels.NONE,
+                                        StreamWish.of(stream.spec().withReplicas(count)),
+                                        Origin.NONE)),
                         ChangeSet.Options.NONE),
                 0);
     }

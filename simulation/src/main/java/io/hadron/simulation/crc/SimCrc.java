@@ -15,6 +15,7 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.Transition;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -47,6 +48,7 @@ public final class SimCrc {
 
     private final GroupIds ids;
     private final @Nullable TransactionSetup transactions;
+    private final @Nullable TableSetup table;
     private final List<SimGroup> consumerGroups;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
@@ -56,9 +58,10 @@ public final class SimCrc {
     private int registered;
 
     /** Creates the initial nodes and groups; see {@link Founding}. */
-    public SimCrc(int nodes, int replicas, boolean withTransactions) {
+    public SimCrc(int nodes, int replicas, Load load, Dedupe.IdKind idKind) {
         var founding = new Founding(nodes, replicas);
-        this.transactions = withTransactions ? founding.addTransactions(replicas) : null;
+        this.transactions = load != Load.PLAIN ? founding.addTransactions(replicas) : null;
+        this.table = load == Load.OUT_TABLE ? founding.addTable(replicas, idKind) : null;
         this.state = founding.state();
         this.ids = founding.ids();
         this.consumerGroups = founding.consumerGroups();
@@ -153,15 +156,23 @@ public final class SimCrc {
     }
 
     public List<Long> groups() {
-        return transactions == null
-                ? List.of(ids.stream(), ids.letters(), ids.consumers())
-                : List.of(
-                        ids.stream(),
-                        ids.letters(),
-                        ids.consumers(),
-                        transactions.ledger(),
-                        transactions.ledgerConsumers(),
-                        transactions.controller());
+        List<Long> all = new ArrayList<>(List.of(ids.stream(), ids.letters(), ids.consumers()));
+        if (transactions != null) {
+            all.addAll(
+                    List.of(
+                            transactions.ledger(),
+                            transactions.ledgerConsumers(),
+                            transactions.controller()));
+        }
+        if (table != null) {
+            all.addAll(List.of(table.partition(), table.consumers()));
+        }
+        return all;
+    }
+
+    /** Null in a run without an OutTable stream. */
+    public @Nullable TableSetup table() {
+        return table;
     }
 
     /** Null in a run without transactions. */

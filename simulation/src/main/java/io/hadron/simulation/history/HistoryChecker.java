@@ -31,6 +31,8 @@ public final class HistoryChecker {
         new StreamRules(history, violations).check();
         new GroupRules(history, tolerance, violations).check();
         new TransactionRules(history, violations).check();
+        new IdRules(history, violations).check();
+        new KeyRules(history, violations).check();
         violations.sort((a, b) -> a.rule().compareTo(b.rule()));
         return violations;
     }

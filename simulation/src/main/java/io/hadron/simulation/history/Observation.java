@@ -1,6 +1,7 @@
 package io.hadron.simulation.history;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 
@@ -203,4 +204,47 @@ public sealed interface Observation {
 
     /** A transaction, an intent or a lock has outlived the time allowed after healing. */
     record Unfinished(String text) implements Observation {}
+
+    /** A producer was told that an OutTable stream holds the id, by a majority. */
+    record IdConfirmed(String id, long offset, boolean duplicate) implements Observation {}
+
+    /** A producer was told that an id lies beyond the horizon. */
+    record IdTooOld(String id) implements Observation {}
+
+    /**
+     * A record of an OutTable stream.
+     *
+     * @param forgotten whether the stream may have forgotten the id by the end
+     */
+    record Identified(String id, String key, long offset, boolean forgotten) {}
+
+    /**
+     * An OutTable stream after all faults have healed.
+     *
+     * @param records all records, including those that retention has deleted
+     * @param sent the ids that producers repeated until they got a final answer
+     */
+    record FinalIds(List<Identified> records, Set<String> sent) implements Observation {}
+
+    /**
+     * The offsets that the index of one replica has at the end, for all ids that were ever sent.
+     */
+    record Indexed(String replica, Map<String, Long> offsets) implements Observation {}
+
+    /**
+     * A group that is ordered by key handed a message out.
+     *
+     * @param turn orders the deliveries as the group decided them
+     * @param delayed whether the publisher delayed the message, so that it may follow later ones of
+     *     its key
+     * @param earlyMs the time until the end of its delay, less the difference of the clocks
+     */
+    record KeyDelivered(String key, long offset, long turn, boolean delayed, long earlyMs)
+            implements Observation {}
+
+    /** A member is about to ack a message of that group. */
+    record KeyAcked(long offset) implements Observation {}
+
+    /** The messages of this key have failed until now, and the group had time for all others. */
+    record KeyRecovers(String key) implements Observation {}
 }

@@ -45,5 +45,29 @@ public enum Rule {
     /** T-E: of the transactions that ack a message, exactly one commits. */
     TE_EXACTLY_ONCE,
     /** T-F: an offset that a client was told is the offset of the committed record. */
-    TF_TOLD_OFFSETS
+    TF_TOLD_OFFSETS,
+    /** Within the horizon, an OutTable stream has at most one record for each id. */
+    O1_ONE_RECORD,
+    /** A receipt names the offset of the record with its id. */
+    O2_TRUE_RECEIPT,
+    /** Every id that was sent is there, in whatever order the ids came. */
+    O3_EXACT_SET,
+    /** A duplicate is confirmed only if the first record is committed. */
+    O4_TRUE_DUPLICATE,
+    /** The index of every replica agrees with the log. */
+    O5_INDEX_FOLLOWS_LOG,
+    /**
+     * Beyond the horizon an id is refused, not stored again. Within it, no stored id is called too
+     * old.
+     */
+    O6_LOUD_HORIZON,
+    /**
+     * The messages of a key are handed out one at a time, in order, each after the ack of the one
+     * before.
+     */
+    K1_KEY_ORDER,
+    /** A failing key holds up no other key. */
+    K2_KEYS_APART,
+    /** A delayed message is not handed out before its time. */
+    K3_DELAY
 }

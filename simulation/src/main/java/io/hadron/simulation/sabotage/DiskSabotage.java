@@ -103,6 +103,9 @@ public final class DiskSabotage {
 
     /** Whether an entry is hidden from the driver. */
     public boolean hides(long group, byte[] key) {
+        if (bug == PlantedBug.FORGET_IDS) {
+            return StoredKey.IDS.matches(key);
+        }
         return bug == PlantedBug.FORGET_PRODUCERS
                 && group == groups.stream()
                 && StoredKey.PRODUCER.matches(key);

@@ -8,6 +8,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
@@ -118,7 +119,32 @@ public record LetterSabotage(GroupDirectory directory, PlantedBug bug, Life life
     @Override
     public void groupsOf(
             StreamController partition, Collection<ObjectId> known, Consumer<ConsumerInput> then) {
-        directory.groupsOf(partition, known, then);
+        directory.groupsOf(
+                partition,
+                known,
+                input ->
+                        then.accept(
+                                bug == PlantedBug.KEY_NOT_LOOKED_AT
+                                                && input
+                                                        instanceof
+                                                        ConsumerInput.GroupConfigured group
+                                        ? unordered(group)
+                                        : input));
+    }
+
+    private static ConsumerInput unordered(ConsumerInput.GroupConfigured group) {
+        GroupSettings old = group.settings();
+        return new ConsumerInput.GroupConfigured(
+                group.group(),
+                group.revision(),
+                new GroupSettings(
+                        old.maxInFlight(),
+                        old.maxDeliveries(),
+                        old.backoff(),
+                        old.deadLetter(),
+                        old.ackTimeoutMs(),
+                        old.maxOutstanding()),
+                group.startOffset());
     }
 
     @Override

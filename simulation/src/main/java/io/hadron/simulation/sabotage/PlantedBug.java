@@ -108,7 +108,15 @@ public enum PlantedBug {
     /** A group takes undecided records for offsets without a record. */
     OPEN_IS_NO_RECORD("TB"),
     /** Retention deletes an open intent. */
-    RETENTION_PASSES_INTENT("TA");
+    RETENTION_PASSES_INTENT("TA"),
+    /** A duplicate id is confirmed before a majority holds the first record. */
+    DUPLICATE_ID_CONFIRMED_EARLY("O4"),
+    /** The ids of a transaction stay in the index after its rollback. */
+    ID_NOT_FREED("O4 O5"),
+    /** The index of ids is empty after a restart. */
+    FORGET_IDS("O1 O5"),
+    /** A group is not told that it is ordered by key. */
+    KEY_NOT_LOOKED_AT("K1");
 
     private final String promises;
 
@@ -124,6 +132,10 @@ public enum PlantedBug {
     /** Whether the bug shows only in clusters of several nodes. */
     public boolean needsCluster() {
         return compareTo(R1_TWO_LEADERS) >= 0;
+    }
+
+    public boolean needsOutTable() {
+        return compareTo(DUPLICATE_ID_CONFIRMED_EARLY) >= 0;
     }
 
     /** Whether the bug shows only in runs with transactions. */

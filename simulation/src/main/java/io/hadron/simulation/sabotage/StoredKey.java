@@ -13,6 +13,8 @@ public enum StoredKey {
     TERMS("rt"),
     /** One producer of a partition. */
     PRODUCER("p"),
+    /** One row of the ids of an OutTable stream. */
+    IDS("i"),
     /** The offset up to which the stored producer table is complete. */
     PRODUCERS_END("sa"),
     /** The log offset that a consumer controller's snapshot covers. */

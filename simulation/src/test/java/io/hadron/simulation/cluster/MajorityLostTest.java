@@ -8,6 +8,7 @@ import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
+import io.hadron.simulation.crc.Load;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -39,7 +40,7 @@ class MajorityLostTest {
                     dice.split(),
                     history,
                     PlantedBug.NONE,
-                    false);
+                    Load.PLAIN);
 
     private static Mixture calm(Dice dice) {
         Mixture drawn = Mixture.draw(dice, EnumSet.allOf(FaultKind.class), 5);

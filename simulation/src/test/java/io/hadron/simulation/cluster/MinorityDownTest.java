@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
+import io.hadron.simulation.crc.Load;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -48,7 +49,9 @@ class MinorityDownTest {
                             drawn.control());
             var history = new History();
             var faults = new Faults(dice.split(), calm);
-            cluster = new Cluster(scheduler, faults, dice.split(), history, PlantedBug.NONE, false);
+            cluster =
+                    new Cluster(
+                            scheduler, faults, dice.split(), history, PlantedBug.NONE, Load.PLAIN);
             stream = cluster.port().crc().ids().stream();
             new Steward(cluster, scheduler, dice.split(), PlantedBug.NONE, false);
             var around =

@@ -8,6 +8,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
+import io.hadron.simulation.crc.Load;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Crash;
@@ -76,7 +77,7 @@ class PowerCutAloneTest {
                             dice.split(),
                             history,
                             PlantedBug.NONE,
-                            false);
+                            Load.PLAIN);
         }
 
         /** Whether anything was lost. */

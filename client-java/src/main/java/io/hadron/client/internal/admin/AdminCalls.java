@@ -9,6 +9,7 @@ import io.hadron.client.admin.AuditEntry;
 import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.LevelChange;
@@ -200,6 +201,16 @@ public final class AdminCalls implements Admin {
     @Override
     public GroupInfo seek(String group, StartAt start, int partition) {
         return groups.seek(group, start, partition);
+    }
+
+    @Override
+    public List<DelayedMessage> delayed(String group, int limit) {
+        return groups.delayed(group, limit);
+    }
+
+    @Override
+    public void cancelDelayed(String group, int partition, long offset) {
+        groups.cancelDelayed(group, partition, offset);
     }
 
     @Override

@@ -93,7 +93,13 @@ final class FromWire {
                 status.getServing(),
                 status.getLowMark(),
                 status.getCommittedEnd(),
-                status.getSizeBytes());
+                status.getSizeBytes(),
+                status.hasIds()
+                        ? new ObjectDescription.Ids(
+                                status.getIds().getEntries(),
+                                status.getIds().getBytes(),
+                                status.getIds().getFloor())
+                        : null);
     }
 
     static List<StreamMetadata> metadata(MetadataResponse response) {
@@ -112,7 +118,8 @@ final class FromWire {
                 info.getName(),
                 info.getId(),
                 info.getMaxRecordBytes(),
-                partitions);
+                partitions,
+                info.getOutTable());
     }
 
     private static StreamMetadata.PartitionMetadata partition(

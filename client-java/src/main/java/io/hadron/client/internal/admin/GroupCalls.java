@@ -2,6 +2,7 @@ package io.hadron.client.internal.admin;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
+import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
@@ -10,11 +11,15 @@ import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.DelayedRequest;
+import io.hadron.proto.wire.DelayedResponse;
 import io.hadron.proto.wire.GroupListRequest;
 import io.hadron.proto.wire.GroupListResponse;
 import io.hadron.proto.wire.GroupRequest;
 import io.hadron.proto.wire.GroupSeekRequest;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -101,15 +106,7 @@ final class GroupCalls {
     GroupInfo seek(String group, StartAt start, int partition) {
         StreamName name = StreamName.parse(group);
         StreamName stream = new StreamName(name.namespace(), first(name).getStream());
-        int count =
-                await(
-                                lane,
-                                () ->
-                                        lane.retrying(
-                                                "asking for " + stream,
-                                                lane.options().requestTimeout(),
-                                                () -> lane.stream(stream)))
-                        .getPartitionsCount();
+        int count = partitionsOf(stream);
         for (int i = 0; i < count; i++) {
             if (partition < 0 || partition == i) {
                 seekOne(name, stream, start, i);
@@ -121,6 +118,70 @@ final class GroupCalls {
                     stream + " has " + count + " partitions; there is no partition " + partition);
         }
         return describe(group);
+    }
+
+    private int partitionsOf(StreamName stream) {
+        return await(
+                        lane,
+                        () ->
+                                lane.retrying(
+                                        "asking for " + stream,
+                                        lane.options().requestTimeout(),
+                                        () -> lane.stream(stream)))
+                .getPartitionsCount();
+    }
+
+    List<DelayedMessage> delayed(String group, int limit) {
+        StreamName name = StreamName.parse(group);
+        StreamName stream = new StreamName(name.namespace(), first(name).getStream());
+        List<DelayedMessage> found = new ArrayList<>();
+        int count = partitionsOf(stream);
+        for (int partition = 0; partition < count; partition++) {
+            long end = Long.MAX_VALUE;
+            for (long next = 0; next < end && found.size() < limit; ) {
+                DelayedResponse page =
+                        askDelayed(Method.GROUP_DELAYED, name, stream, partition, next);
+                for (int i = 0; i < page.getOffsetsCount() && found.size() < limit; i++) {
+                    found.add(
+                            new DelayedMessage(
+                                    partition,
+                                    page.getOffsets(i),
+                                    Instant.ofEpochMilli(page.getDueMs(i))));
+                }
+                end = Math.min(end, page.getCommittedEnd());
+                next = page.getNext();
+            }
+        }
+        return found;
+    }
+
+    void cancelDelayed(String group, int partition, long offset) {
+        StreamName name = StreamName.parse(group);
+        StreamName stream = new StreamName(name.namespace(), first(name).getStream());
+        int count = partitionsOf(stream);
+        if (partition < 0 || partition >= count) {
+            throw Failures.of(
+                    ErrorCode.NOT_DELAYED,
+                    stream + " has " + count + " partitions; there is no partition " + partition);
+        }
+        askDelayed(Method.GROUP_CANCEL, name, stream, partition, offset);
+    }
+
+    private DelayedResponse askDelayed(
+            Method method, StreamName group, StreamName stream, int partition, long offset) {
+        Lane.LeaderCall<DelayedResponse> call =
+                new Lane.LeaderCall<>(method, stream, partition, DelayedResponse.parser());
+        return await(
+                lane,
+                () ->
+                        lane.callLeader(
+                                call,
+                                at ->
+                                        DelayedRequest.newBuilder()
+                                                .setGroup(at)
+                                                .setConsumerGroup(group.name())
+                                                .setOffset(offset)
+                                                .build()));
     }
 
     private void seekOne(StreamName group, StreamName stream, StartAt start, int partition) {

@@ -4,6 +4,7 @@ import io.hadron.client.admin.GroupInfo;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.MemberInfo;
+import java.time.Instant;
 import java.util.List;
 
 /** Converts consumer groups from wire messages to API records. */
@@ -47,7 +48,20 @@ final class GroupsFromWire {
                 p.getEpoch(),
                 p.getTerm(),
                 p.getMemberListList().stream().map(GroupsFromWire::member).toList(),
-                p.getDeadLetterProblem().getMessage());
+                p.getDeadLetterProblem().getMessage(),
+                new GroupInfo.HeldBack(
+                        p.getDelayed(),
+                        p.getBehindKey(),
+                        p.getBlockedKeysList().stream().map(GroupsFromWire::key).toList()));
+    }
+
+    private static GroupInfo.BlockedKey key(io.hadron.proto.wire.BlockedKey key) {
+        return new GroupInfo.BlockedKey(
+                key.getKey(),
+                key.getOffset(),
+                key.getBehind(),
+                Instant.ofEpochMilli(key.getSinceMs()),
+                key.getState());
     }
 
     private static GroupInfo.Member member(MemberInfo member) {

@@ -13,6 +13,7 @@ final class Numbering {
     private @Nullable ProducerIdentity identity;
     private int next;
     private boolean broken;
+    private boolean outdated;
 
     Numbering(@Nullable ProducerIdentity identity, Compression compression) {
         this.identity = identity;
@@ -21,7 +22,7 @@ final class Numbering {
 
     /** Returns whether new batches can be numbered. */
     boolean isSound() {
-        return identity != null && !broken;
+        return identity != null && !broken && !outdated;
     }
 
     boolean hasIdentity() {
@@ -35,6 +36,30 @@ final class Numbering {
 
     void breakOff() {
         broken = true;
+    }
+
+    /**
+     * Whether an OutTable stream has left records out, so that all unacknowledged batches need new
+     * numbers.
+     */
+    boolean isOutdated() {
+        return outdated;
+    }
+
+    void outdate() {
+        outdated = true;
+    }
+
+    /**
+     * Starts a new sequence in the next epoch. Returns false if the producer id has no epoch left.
+     */
+    boolean nextEpoch(Iterable<Batch> batches) {
+        ProducerIdentity as = identity;
+        if (as == null || as.epoch() == Short.MAX_VALUE) {
+            return false;
+        }
+        restart(new ProducerIdentity(as.id(), (short) (as.epoch() + 1)), batches);
+        return true;
     }
 
     void dropIdentity() {
@@ -52,16 +77,19 @@ final class Numbering {
     }
 
     /**
-     * Starts a new sequence with a new producer id. The batches must not have been stored under
-     * their old numbers.
+     * Starts a new sequence. The batches must not have been stored under their old numbers, unless
+     * they go to an OutTable stream, which recognizes their records.
      */
     void restart(ProducerIdentity as, Iterable<Batch> batches) {
         identity = as;
         broken = false;
         next = 0;
         for (Batch batch : batches) {
-            batch.certainlyNotApplied();
+            if (!outdated) {
+                batch.certainlyNotApplied();
+            }
             number(batch);
         }
+        outdated = false;
     }
 }

@@ -1,6 +1,5 @@
 package io.hadron.client.internal.publish;
 
-import io.hadron.client.Acks;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
@@ -13,6 +12,7 @@ import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.IdVerdict;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.ProduceResponse;
 import java.time.Duration;
@@ -173,6 +173,11 @@ final class PartitionSender implements LeaderSeeker.Seeking {
     }
 
     private void rewind() {
+        if (numbering.isOutdated() && !numbering.nextEpoch(inFlight)) {
+            numbering.dropIdentity();
+            findIdentity();
+            return;
+        }
         Batch head = inFlight.first();
         if (numbering.isBroken()) {
             if (head != null && head.mayBeApplied()) {
@@ -327,11 +332,11 @@ final class PartitionSender implements LeaderSeeker.Seeking {
             owner.succeeded();
             leader.worked();
             queue.stuck(false);
-            inFlight.remove(batch);
-            if (!batch.expired()) {
-                batch.succeed(partition, response.getBaseOffset(), response.getDuplicate());
+            if (response.getLeftOutCount() > 0) {
+                leaveOut(batch, response.getLeftOutList());
+            } else {
+                confirm(batch, response);
             }
-            owner.memory().give(batch);
             owner.wake();
         }
 
@@ -343,6 +348,20 @@ final class PartitionSender implements LeaderSeeker.Seeking {
             attemptFailed(batch, by, error);
             owner.wake();
         }
+    }
+
+    private void confirm(Batch batch, ProduceResponse response) {
+        inFlight.remove(batch);
+        if (!batch.expired()) {
+            batch.succeed(partition, response.getBaseOffset(), response.getDuplicate());
+        }
+        owner.memory().give(batch);
+    }
+
+    private void leaveOut(Batch batch, List<IdVerdict> verdicts) {
+        numbering.outdate();
+        rewinding = true;
+        new LeftOutRecords(owner, partition, batch).settle(verdicts, inFlight);
     }
 
     private void attemptFailed(Batch batch, Route by, HadronException error) {
@@ -377,24 +396,15 @@ final class PartitionSender implements LeaderSeeker.Seeking {
     private void numberRefused(Batch batch, HadronException error) {
         if (batch.expired()) {
             giveUp(batch, error);
-        } else if (batch == inFlight.first()) {
-            if (batch.mayBeApplied() && (numbering.isBroken() || !lacksAcknowledged(error))) {
+        } else if (batch == inFlight.first() && !numbering.isOutdated()) {
+            boolean lost = SendFailures.lacksAcknowledged(error.code(), owner.options().acks());
+            if (batch.mayBeApplied() && (numbering.isBroken() || !lost)) {
                 giveUp(batch, error);
             } else {
                 inFlight.forEach(Batch::certainlyNotApplied);
                 numbering.breakOff();
             }
         }
-    }
-
-    /**
-     * Returns whether the node lacks earlier batches that were acknowledged. With acks of the
-     * leader alone, this can happen after a leader change. No attempt of the first batch can take
-     * effect then.
-     */
-    private boolean lacksAcknowledged(HadronException refusal) {
-        return refusal.code() == ErrorCode.OUT_OF_ORDER_SEQUENCE
-                || owner.options().acks() == Acks.WRITE;
     }
 
     private void dropRoute(Route by, HadronException error) {

@@ -1,6 +1,7 @@
 package io.hadron.client.internal.publish;
 
 import io.hadron.client.Event;
+import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.Partitioner;
@@ -10,11 +11,14 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordTime;
+import io.hadron.proto.batch.ReservedHeaders;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns events into the records of one stream: their headers, time, size and partition.
@@ -55,6 +59,44 @@ public final class RecordRules {
      * a wrong one would silently lose the record.
      */
     public long timeOf(Event event, StreamLimits limits) {
+        long timestamp = checkedTimestamp(event, limits);
+        List<RecordHeader> headers = event.headers();
+        for (int i = 0; i < headers.size(); i++) {
+            if (headers.get(i).key().equals(ReservedHeaders.DELIVER_AT)) {
+                checkDelay(headers.get(i).value(), timestamp, limits.retentionMs());
+            }
+        }
+        return timestamp;
+    }
+
+    private void checkDelay(byte @Nullable [] header, long timestamp, long retentionMs) {
+        long dueMs = ReservedHeaders.number(header == null ? null : ByteBuffer.wrap(header));
+        if (dueMs < 0) {
+            throw refused(
+                    ErrorCode.INVALID_TIMESTAMP,
+                    "the header "
+                            + ReservedHeaders.DELIVER_AT
+                            + " must be milliseconds since 1970");
+        }
+        if (retentionMs > 0
+                && dueMs - timestamp >= retentionMs
+                && dueMs > System.currentTimeMillis()) {
+            Fault fault =
+                    refused(
+                                    ErrorCode.INVALID_TIMESTAMP,
+                                    "the record is due at "
+                                            + Instant.ofEpochMilli(dueMs)
+                                            + ", but retention may delete it from "
+                                            + Instant.ofEpochMilli(timestamp + retentionMs)
+                                            + " on")
+                            .fault();
+            throw HadronException.of(
+                    fault.withAdvice(
+                            "Choose a shorter delay, or raise the stream's retention.time."));
+        }
+    }
+
+    private long checkedTimestamp(Event event, StreamLimits limits) {
         long now = System.currentTimeMillis();
         boolean byClock = event.timestamp() == Event.NOW;
         long given = byClock ? now : event.timestamp();

@@ -1,5 +1,6 @@
 package io.hadron.client.internal.publish;
 
+import io.hadron.client.Acks;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
@@ -67,5 +68,14 @@ final class SendFailures {
                                         + (batch.records() == 1 ? " record to " : " records to ")
                                         + place);
         return HadronException.of(told, cause);
+    }
+
+    /**
+     * Returns whether the node lacks earlier batches that were acknowledged. With acks of the
+     * leader alone, this can happen after a leader change. No attempt of the first batch can take
+     * effect then.
+     */
+    static boolean lacksAcknowledged(ErrorCode refusal, Acks acks) {
+        return refusal == ErrorCode.OUT_OF_ORDER_SEQUENCE || acks == Acks.WRITE;
     }
 }

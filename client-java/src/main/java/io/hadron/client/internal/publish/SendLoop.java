@@ -96,6 +96,7 @@ final class SendLoop {
      */
     ProduceRequest request(Route to, long waitMs, int partitions) {
         return ProduceRequest.newBuilder()
+                .setKnowsIds(true)
                 .setGroup(to.group())
                 .setAcks(wireAcks())
                 .setTimeoutMs((int) waitMs)

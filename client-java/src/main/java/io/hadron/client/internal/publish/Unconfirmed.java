@@ -93,11 +93,22 @@ final class Unconfirmed implements Iterable<Batch> {
 
     /** Replaces a batch by its two halves. */
     void halve(Batch whole, Repacking repacking) {
+        replace(whole, repacking.halves(whole));
+    }
+
+    /** Returns the batch before this one, or null. */
+    @Nullable Batch before(Batch batch) {
+        List<Batch> all = all();
+        int index = all.indexOf(batch);
+        return index > 0 ? all.get(index - 1) : null;
+    }
+
+    void replace(Batch whole, List<Batch> parts) {
         List<Batch> before = all();
         batches.clear();
         for (Batch batch : before) {
             if (batch == whole) {
-                batches.addAll(repacking.halves(whole));
+                batches.addAll(parts);
             } else {
                 batches.addLast(batch);
             }

@@ -86,7 +86,9 @@ final class Draft {
                         target,
                         partition,
                         codec,
-                        last == null ? bound : Math.max(bound, DraftBatch.FULL_BYTES));
+                        last == null || target.info().getOutTable()
+                                ? bound
+                                : Math.max(bound, DraftBatch.FULL_BYTES));
         if (last != null) {
             full.add(last);
         }
@@ -215,7 +217,7 @@ final class Draft {
                             batch.stream(),
                             batch.partition(),
                             slot.offset(batch.baseOffset().join()),
-                            false));
+                            batch.isDuplicate()));
         }
         return receipts;
     }

@@ -33,6 +33,7 @@ final class DraftBatch {
     private int capacity;
     private int bytes;
     private boolean byKey;
+    private volatile boolean duplicate;
 
     DraftBatch(TargetStreams.Target target, int partition, BatchCodec codec, int capacity) {
         this.target = target;
@@ -43,7 +44,10 @@ final class DraftBatch {
 
     /** Whether a record of at most this size may be added. */
     boolean takes(TargetStreams.Target now, int bound) {
-        return bytes + bound <= Math.min(FULL_BYTES, target.limits().maxBatchBytes())
+        // An OutTable stream gives each record its own offset, which may be that of an earlier
+        // record.
+        return !target.info().getOutTable()
+                && bytes + bound <= Math.min(FULL_BYTES, target.limits().maxBatchBytes())
                 && now.info().getPartitionsCount() == target.info().getPartitionsCount();
     }
 
@@ -91,6 +95,15 @@ final class DraftBatch {
 
     int bytes() {
         return bytes;
+    }
+
+    /** Whether an OutTable stream had the only record already. */
+    boolean isDuplicate() {
+        return duplicate;
+    }
+
+    void markDuplicate() {
+        duplicate = true;
     }
 
     CompletableFuture<Long> baseOffset() {

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -183,7 +184,11 @@ final class TransactionSender {
             }
             unanswered--;
             wait.over(true);
+            Set<Integer> duplicates = Set.copyOf(response.getDuplicatesList());
             for (int i = 0; i < batches.size(); i++) {
+                if (duplicates.contains(i)) {
+                    batches.get(i).markDuplicate();
+                }
                 batches.get(i).baseOffset().complete(response.getBaseOffsets(i));
             }
             if (header.getThen() == Then.COMMIT) {

@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.document;
 
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
@@ -71,7 +72,24 @@ public sealed interface DesiredObject {
             @Nullable Integer partitions,
             @Nullable Integer replicas,
             Retention retention,
-            DataSize maxRecordSize) {
+            DataSize maxRecordSize,
+            @Nullable Dedupe dedupe) {
+        /** A wish whose type has the default settings. */
+        public StreamWish(
+                StreamType type,
+                @Nullable Integer partitions,
+                @Nullable Integer replicas,
+                Retention retention,
+                DataSize maxRecordSize) {
+            this(
+                    type,
+                    partitions,
+                    replicas,
+                    retention,
+                    maxRecordSize,
+                    type == StreamType.OUT_TABLE ? Dedupe.DEFAULT : null);
+        }
+
         /** A spec without any fields. */
         public static final StreamWish DEFAULT =
                 new StreamWish(
@@ -88,7 +106,8 @@ public sealed interface DesiredObject {
                     partitions == null ? defaultPartitions : partitions,
                     replicas == null ? defaultReplicas : replicas,
                     retention,
-                    maxRecordSize);
+                    maxRecordSize,
+                    dedupe);
         }
 
         public static StreamWish of(StreamSpec spec) {
@@ -97,7 +116,8 @@ public sealed interface DesiredObject {
                     spec.partitions(),
                     spec.replicas(),
                     spec.retention(),
-                    spec.maxRecordSize());
+                    spec.maxRecordSize(),
+                    spec.dedupe());
         }
     }
 }

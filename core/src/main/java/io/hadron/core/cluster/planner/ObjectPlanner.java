@@ -11,6 +11,7 @@ import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.Placement;
 import io.hadron.core.cluster.quorum.GroupPair;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.NamespaceName;
@@ -98,10 +99,7 @@ final class ObjectPlanner {
 
     private PlannedChange change(DesiredObject wish, SchemaObject now, Target target) {
         List<FieldChange> fields = SpecFields.difference(SpecFields.of(now), SpecFields.of(target));
-        boolean replace =
-                now instanceof GroupInfo group
-                        && target instanceof Target.GroupTarget wanted
-                        && !group.spec().stream().equals(wanted.spec().stream());
+        boolean replace = needsReplacing(now, target);
         ChangeAction action =
                 fields.isEmpty()
                         ? ChangeAction.NONE
@@ -113,6 +111,20 @@ final class ObjectPlanner {
             checkChange(now, change);
         }
         return change;
+    }
+
+    private static boolean needsReplacing(SchemaObject now, Target target) {
+        return switch (target) {
+            case Target.NamespaceTarget _ -> false;
+            case Target.StreamTarget wanted ->
+                    idKind(((StreamInfo) now).spec()) != idKind(wanted.spec());
+            case Target.GroupTarget wanted ->
+                    !((GroupInfo) now).spec().stream().equals(wanted.spec().stream());
+        };
+    }
+
+    private static Dedupe.@Nullable IdKind idKind(StreamSpec spec) {
+        return spec.dedupe() == null ? null : spec.dedupe().ids();
     }
 
     private void checkChange(SchemaObject now, PlannedChange change) {
@@ -129,7 +141,10 @@ final class ObjectPlanner {
         }
     }
 
-    private Target streamTarget(DesiredStream wish, @Nullable StreamInfo now) {
+    private Target streamTarget(DesiredStream wish, @Nullable StreamInfo existing) {
+        // A stream of another type is replaced, and inherits nothing.
+        StreamInfo now =
+                existing != null && existing.spec().type() == wish.wish().type() ? existing : null;
         int nodes = Placement.usable(state);
         StreamSpec spec =
                 wish.wish()
@@ -139,7 +154,7 @@ final class ObjectPlanner {
                                         ? Math.clamp(nodes, 1, DEFAULT_REPLICAS)
                                         : now.spec().replicas());
         if (spec.type() == StreamType.OUT_TABLE) {
-            notAvailable(wish, "spec.type", "streams of type OutTable");
+            requireLevel(wish, "spec.type", "type: OutTable", FeatureLevel.IDS_KEYS_DELAYS);
         }
         checkNodes(wish, now == null ? null : now.spec(), spec, nodes);
         if (now != null) {
@@ -202,17 +217,14 @@ final class ObjectPlanner {
     private Target groupTarget(DesiredGroup wish) {
         GroupSpec spec = wish.spec();
         if (spec.ordering() != Ordering.NONE) {
-            notAvailable(wish, "spec.ordering", "ordering: key");
+            requireLevel(wish, "spec.ordering", "ordering: key", FeatureLevel.IDS_KEYS_DELAYS);
         }
-        if (spec.openTransactions() != OpenTransactions.SKIP
-                && state.featureLevel() < FeatureLevel.TRANSACTIONS) {
-            problem(
-                    ProblemCode.NOT_AVAILABLE_YET,
-                    wish.origin().of("spec.openTransactions"),
-                    wish.ref()
-                            + ": openTransactions: wait needs feature level "
-                            + FeatureLevel.TRANSACTIONS,
-                    "raise the level with: hadron cluster upgrade");
+        if (spec.openTransactions() != OpenTransactions.SKIP) {
+            requireLevel(
+                    wish,
+                    "spec.openTransactions",
+                    "openTransactions: wait",
+                    FeatureLevel.TRANSACTIONS);
         }
         return new Target.GroupTarget(wish.labels(), spec);
     }
@@ -222,6 +234,14 @@ final class ObjectPlanner {
         if (now instanceof StreamInfo stream && target instanceof Target.StreamTarget next) {
             if (stream.spec().retention().losesDataWhenChangedTo(next.spec().retention())) {
                 losses.add("records beyond the shorter retention are lost");
+            }
+            Dedupe before = stream.spec().dedupe();
+            Dedupe after = next.spec().dedupe();
+            if (before != null
+                    && after != null
+                    && (after.horizon().compareTo(before.horizon()) < 0
+                            || after.maxIds() < before.maxIds())) {
+                losses.add("ids beyond the shorter horizon are forgotten");
             }
         }
         return losses;
@@ -236,12 +256,14 @@ final class ObjectPlanner {
         };
     }
 
-    private void notAvailable(DesiredObject wish, String field, String what) {
-        problem(
-                ProblemCode.NOT_AVAILABLE_YET,
-                wish.origin().of(field),
-                wish.ref() + ": " + what + " is not available yet",
-                "leave " + field + " out");
+    private void requireLevel(DesiredObject wish, String field, String what, int level) {
+        if (state.featureLevel() < level) {
+            problem(
+                    ProblemCode.NOT_AVAILABLE_YET,
+                    wish.origin().of(field),
+                    wish.ref() + ": " + what + " needs feature level " + level,
+                    "raise the level with: hadron cluster upgrade");
+        }
     }
 
     private void problem(ProblemCode code, Place place, String message, String advice) {

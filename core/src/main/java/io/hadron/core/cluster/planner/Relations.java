@@ -74,6 +74,48 @@ final class Relations {
             ObjectName deadLetter = spec.deadLetter();
             if (deadLetter != null) {
                 checkStream(change, deadLetter, "deadLetter");
+                checkTakesLetters(change, deadLetter);
+            }
+        } else if (change.action() == ChangeAction.REPLACE) {
+            checkReplacedStreamUnused(change);
+        }
+    }
+
+    /** Two dead letters may have the same id, or none. */
+    private void checkTakesLetters(PlannedChange group, ObjectName name) {
+        QualifiedName stream = group.ref().qualified().sibling(name);
+        PlannedChange change = planned.get(ObjectRef.stream(stream));
+        StreamInfo now = state.stream(stream);
+        boolean outTable =
+                (change != null && change.target() instanceof Target.StreamTarget wanted)
+                        ? wanted.spec().dedupe() != null
+                        : now != null && now.spec().dedupe() != null;
+        if (outTable) {
+            problem(
+                    ProblemCode.INVALID_VALUE,
+                    group.origin().of("spec.deadLetter"),
+                    group.ref()
+                            + ": "
+                            + stream
+                            + " is an OutTable stream, which cannot take dead letters",
+                    "name a stream of type Standard");
+        }
+    }
+
+    private void checkReplacedStreamUnused(PlannedChange stream) {
+        ObjectName name = stream.ref().qualified().name();
+        for (GroupInfo group : state.groups()) {
+            boolean uses =
+                    group.name().namespace().equals(stream.ref().namespaceName())
+                            && (name.equals(group.spec().stream())
+                                    || name.equals(group.spec().deadLetter()));
+            if (uses && exists(group.ref())) {
+                problem(
+                        ProblemCode.IN_USE,
+                        stream.place(),
+                        stream.ref() + " cannot be replaced: " + group.ref() + " needs it",
+                        "delete the group first, or give the new stream another name");
+                return;
             }
         }
     }

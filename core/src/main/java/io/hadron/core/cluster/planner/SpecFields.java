@@ -1,8 +1,10 @@
 package io.hadron.core.cluster.planner;
 
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
@@ -69,6 +71,12 @@ final class SpecFields {
         putIfSet(fields, "spec.retention.time", text(retention.time()));
         putIfSet(fields, "spec.retention.size", retention.size());
         fields.put("spec.maxRecordSize", spec.maxRecordSize().toString());
+        Dedupe dedupe = spec.dedupe();
+        if (dedupe != null) {
+            fields.put("spec.dedupe.ids", dedupe.ids().text());
+            fields.put("spec.dedupe.horizon", DurationText.format(dedupe.horizon()));
+            fields.put("spec.dedupe.maxIds", Integer.toString(dedupe.maxIds()));
+        }
         return fields;
     }
 
@@ -77,6 +85,9 @@ final class SpecFields {
         GroupSpec.DeliveryPolicy delivery = spec.delivery();
         fields.put("spec.stream", spec.stream().value());
         fields.put("spec.ordering", spec.ordering().text());
+        if (spec.ordering() == Ordering.KEY) {
+            fields.put("spec.onFailure", spec.onFailure().text());
+        }
         fields.put("spec.maxInFlight", Integer.toString(delivery.maxInFlight()));
         fields.put("spec.maxDeliveries", Integer.toString(delivery.maxDeliveries()));
         fields.put("spec.backoff.from", DurationText.format(delivery.backoff().from()));

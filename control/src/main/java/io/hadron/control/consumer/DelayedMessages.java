@@ -1,0 +1,111 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.session.Failures;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.consumer.ConsumerInput;
+import io.hadron.core.consumer.GroupReport;
+import io.hadron.core.consumer.ScreenedRecord;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.IntentTable;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.wire.DelayedResponse;
+import io.hadron.proto.wire.Failure;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Lists and cancels the delayed messages of a group. The group knows the ones below its head; the
+ * others are read from the log. Shard thread only.
+ */
+public record DelayedMessages(
+        ConsumerController controller, ObjectId group, Consumer<Failure> failed) {
+    private static final int PAGE = 10_000;
+
+    /**
+     * Reports the next delayed messages from an offset on. The page may be empty although more
+     * follow.
+     */
+    public void list(long from, Consumer<DelayedResponse> then) {
+        GroupReport report = GroupOperations.report(controller, group, failed);
+        if (report == null) {
+            return;
+        }
+        StreamController partition = controller.partition();
+        DelayedResponse.Builder page =
+                DelayedResponse.newBuilder().setCommittedEnd(partition.log().committedEnd());
+        if (from < report.head()) {
+            List<ScreenedRecord> found = report.delayed(from, PAGE);
+            found.forEach(record -> page.addOffsets(record.offset()).addDueMs(record.dueMs()));
+            then.accept(
+                    page.setNext(
+                                    found.size() == PAGE
+                                            ? found.getLast().offset() + 1
+                                            : report.head())
+                            .build());
+            return;
+        }
+        RecordLookup.read(
+                partition,
+                from,
+                partition.log().sizes().messageBytes(),
+                batches -> {
+                    page.setNext(Math.max(from, partition.log().lowMark()));
+                    batches.forEach(batch -> addAhead(page, batch, report));
+                    then.accept(page.build());
+                },
+                failed);
+    }
+
+    private void addAhead(DelayedResponse.Builder page, StoredBatch batch, GroupReport report) {
+        // The page is full, or ends within an earlier batch.
+        if (page.getOffsetsCount() >= PAGE || page.getNext() < batch.baseOffset()) {
+            return;
+        }
+        BatchView view = BatchRecords.view(batch);
+        long end = batch.lastOffset() + 1;
+        if (view.hasDelays() && isVisible(batch.baseOffset())) {
+            end = Math.min(end, page.getNext() + PAGE);
+            BatchReader records = BatchRecords.open(view, page.getNext(), end);
+            while (records.next()) {
+                long offset = records.record().offset();
+                long dueMs = RecordScreen.dueMs(view, records.record());
+                if (dueMs > controller.leader().nowMs() && !report.isCancelled(offset)) {
+                    page.addOffsets(offset).addDueMs(dueMs);
+                }
+            }
+        }
+        page.setNext(end);
+    }
+
+    private boolean isVisible(long offset) {
+        IntentTable intents = controller.partition().intents();
+        return intents.undecidedAt(offset) == null && !intents.isDropped(offset);
+    }
+
+    public void cancel(long offset, Runnable done) {
+        RecordLookup.find(
+                controller.partition(),
+                offset,
+                found -> {
+                    if (found.dueMs() > 0 && isVisible(offset)) {
+                        GroupOperations.change(
+                                controller,
+                                new ConsumerInput.CancelDelayed(group, offset),
+                                _ -> done.run(),
+                                failed);
+                    } else {
+                        failed.accept(
+                                Failures.of(
+                                        ErrorCode.NOT_DELAYED,
+                                        controller.partition().place()
+                                                + " has no delayed record at offset "
+                                                + offset));
+                    }
+                },
+                failed);
+    }
+}

@@ -1,0 +1,228 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.session.Failures;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.consumer.BlockedLane;
+import io.hadron.core.consumer.GroupReport;
+import io.hadron.core.consumer.OffsetFate;
+import io.hadron.core.model.OpenTransactions;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.IntentTable;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.wire.BlockedKey;
+import io.hadron.proto.wire.ExplainResponse;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.GroupPartition;
+import java.time.Instant;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Explains the state of messages in a group. Shard thread only. */
+public record Explanations(
+        ConsumerController controller, GroupInfo group, Consumer<Failure> failed) {
+    private static final int NAMED_KEYS = 3;
+
+    public void explain(long offset, Consumer<ExplainResponse> then) {
+        OffsetFate fate = fateOf(offset);
+        StreamController partition = controller.partition();
+        if (fate == null) {
+            failed.accept(
+                    Failures.of(ErrorCode.UNAVAILABLE, "the group is not ready on this partition"));
+            return;
+        }
+        ExplainResponse plain = describe(fate, group, partition, offset);
+        if (fate instanceof OffsetFate.BehindKey behind) {
+            String first = stateOf(behind.first());
+            RecordLookup.find(
+                    partition,
+                    offset,
+                    found ->
+                            then.accept(
+                                    answer(
+                                            plain.getReason(),
+                                            "key "
+                                                    + found.key()
+                                                    + ": "
+                                                    + plain.getText()
+                                                    + " ("
+                                                    + first
+                                                    + ")")),
+                    _ -> then.accept(plain));
+        } else if (plain.getReason().equals("AHEAD")) {
+            RecordLookup.find(
+                    partition,
+                    offset,
+                    found ->
+                            then.accept(
+                                    found.dueMs() > controller.leader().nowMs()
+                                            ? describe(
+                                                    new OffsetFate.Delayed(found.dueMs()),
+                                                    group,
+                                                    partition,
+                                                    offset)
+                                            : plain),
+                    _ -> then.accept(plain));
+        } else {
+            then.accept(plain);
+        }
+    }
+
+    /**
+     * Adds the keys that wait for the oldest messages. A key whose record cannot be read stays
+     * without its name.
+     */
+    void addBlockedKeys(GroupReport report, GroupPartition.Builder figures, Runnable then) {
+        for (BlockedLane lane : report.blockedLanes(NAMED_KEYS)) {
+            figures.addBlockedKeys(
+                    BlockedKey.newBuilder()
+                            .setOffset(lane.first())
+                            .setBehind(lane.behind())
+                            .setSinceMs(lane.sinceMs())
+                            .setState(stateOf(lane.first())));
+        }
+        nameKeys(figures, 0, then);
+    }
+
+    private void nameKeys(GroupPartition.Builder figures, int index, Runnable then) {
+        if (index == figures.getBlockedKeysCount()) {
+            then.run();
+            return;
+        }
+        BlockedKey.Builder key = figures.getBlockedKeysBuilder(index);
+        RecordLookup.find(
+                controller.partition(),
+                key.getOffset(),
+                found -> {
+                    key.setKey(found.key());
+                    nameKeys(figures, index + 1, then);
+                },
+                _ -> then.run());
+    }
+
+    private @Nullable OffsetFate fateOf(long offset) {
+        return controller.isLeading() ? controller.machine().explain(group.id(), offset) : null;
+    }
+
+    private String stateOf(long offset) {
+        OffsetFate fate = fateOf(offset);
+        return fate == null ? "" : describe(fate, group, controller.partition(), offset).getText();
+    }
+
+    private static ExplainResponse describe(
+            OffsetFate fate, GroupInfo group, StreamController partition, long offset) {
+        IntentTable intents = partition.intents();
+        return switch (fate) {
+            case OffsetFate.Undecided _ -> undecided(intents.undecidedAt(offset));
+            case OffsetFate.AheadOfHead _ when intents.undecidedAt(offset) != null ->
+                    undecided(intents.undecidedAt(offset));
+            case OffsetFate.AheadOfHead _, OffsetFate.Finished _ when intents.isDropped(offset) ->
+                    answer("FINISHED", "its transaction was rolled back, so it is never delivered");
+            case OffsetFate.BehindKey behind ->
+                    answer(
+                            "BEHIND_KEY",
+                            "waits since "
+                                    + Instant.ofEpochMilli(behind.sinceMs())
+                                    + " for offset "
+                                    + behind.first());
+            case OffsetFate.Delayed delayed ->
+                    answer(
+                            "DELAYED",
+                            "its publisher has delayed it until "
+                                    + Instant.ofEpochMilli(delayed.dueMs()));
+            case OffsetFate.Waiting due when due.attempts() == 0 ->
+                    answer(
+                            "WAITING",
+                            due.paused()
+                                    ? "is due, but the group is paused"
+                                    : "is due, and waits for a member");
+            case OffsetFate.LockedBy lock ->
+                    answer(
+                            "LOCKED",
+                            "its ack is part of transaction "
+                                    + TransactionIds.text(lock.transaction())
+                                    + ", which has not ended");
+            case OffsetFate.BelowLowMark below ->
+                    answer(
+                            "REMOVED",
+                            "retention has removed it; the first offset still there is "
+                                    + below.lowMark());
+            case OffsetFate.AheadOfHead ahead ->
+                    answer(
+                            ahead.paused() ? "PAUSED" : "AHEAD",
+                            "not handed out yet: the group's head is "
+                                    + ahead.head()
+                                    + ", "
+                                    + recordsBetween(partition, ahead.head(), offset)
+                                    + " records before it"
+                                    + obstacle(group, intents, ahead.head(), offset)
+                                    + (ahead.paused() ? "; the group is paused" : ""));
+            case OffsetFate.InFlight flight ->
+                    answer(
+                            "IN_FLIGHT",
+                            "member "
+                                    + flight.member()
+                                    + " holds it since "
+                                    + Instant.ofEpochMilli(flight.sinceMs())
+                                    + ", attempt "
+                                    + flight.attempt());
+            case OffsetFate.Waiting waiting ->
+                    answer(
+                            "WAITING",
+                            "waits for redelivery after "
+                                    + waiting.attempts()
+                                    + " attempts"
+                                    + (waiting.notBeforeMs() > 0
+                                            ? ", not before "
+                                                    + Instant.ofEpochMilli(waiting.notBeforeMs())
+                                            : "")
+                                    + (waiting.paused() ? "; the group is paused" : ""));
+            case OffsetFate.DeadLettering letter ->
+                    answer(
+                            "DEAD_LETTERING",
+                            "given up after "
+                                    + letter.attempts()
+                                    + " attempts ("
+                                    + letter.cause()
+                                    + "); its copy is not confirmed yet");
+            case OffsetFate.Finished _ ->
+                    answer(
+                            "FINISHED",
+                            "acked, rejected, dead-lettered, cancelled, or no record for consumers");
+        };
+    }
+
+    private static ExplainResponse undecided(@Nullable Intent intent) {
+        return answer(
+                "UNDECIDED",
+                "it is delivered if "
+                        + (intent == null
+                                ? "its transaction"
+                                : "transaction " + TransactionIds.text(intent.transaction()))
+                        + " commits");
+    }
+
+    private static long recordsBetween(StreamController partition, long from, long to) {
+        return to
+                - from
+                - (partition.visible().hiddenFrom(from) - partition.visible().hiddenFrom(to));
+    }
+
+    /** Names the open transaction that keeps an ordered group from reaching the offset. */
+    private static String obstacle(GroupInfo group, IntentTable intents, long head, long offset) {
+        boolean strict =
+                group.spec().delivery().maxInFlight() == 1
+                        && group.spec().ordering() == Ordering.NONE;
+        Intent intent = intents.undecidedFrom(strict ? head - 1 : head);
+        boolean waits = strict || group.spec().openTransactions() == OpenTransactions.WAIT;
+        return waits && intent != null && intent.from() < offset
+                ? "; the group waits for transaction " + TransactionIds.text(intent.transaction())
+                : "";
+    }
+
+    private static ExplainResponse answer(String reason, String text) {
+        return ExplainResponse.newBuilder().setReason(reason).setText(text).build();
+    }
+}

@@ -1,0 +1,117 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.session.Failures;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.StreamController;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.wire.Failure;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads single records for reports to operators. Shard thread only. */
+final class RecordLookup {
+    private static final int SHOWN_KEY_BYTES = 200;
+
+    private RecordLookup() {}
+
+    /**
+     * The parts of a record that a report needs.
+     *
+     * @param key for display; empty if there is none, or if the record cannot be read now
+     * @param dueMs the end of its delay, or 0
+     */
+    record Found(String key, long dueMs) {
+        static final Found NOTHING = new Found("", 0);
+    }
+
+    static void find(
+            StreamController partition,
+            long offset,
+            Consumer<Found> then,
+            Consumer<Failure> failed) {
+        read(
+                partition,
+                offset,
+                1,
+                batches ->
+                        then.accept(
+                                batches.isEmpty()
+                                        ? Found.NOTHING
+                                        : found(batches.getFirst(), offset)),
+                failed);
+    }
+
+    /**
+     * Lends the batches from an offset on to the action. There are none at the end of the log, and
+     * below its start.
+     */
+    static void read(
+            StreamController partition,
+            long from,
+            int maxBytes,
+            Consumer<List<StoredBatch>> action,
+            Consumer<Failure> failed) {
+        boolean _ =
+                partition.read(
+                        from,
+                        maxBytes,
+                        result -> {
+                            switch (result) {
+                                case ReadResult.Batches(List<StoredBatch> batches) -> {
+                                    try {
+                                        action.accept(batches);
+                                    } finally {
+                                        batches.forEach(batch -> batch.payload().release());
+                                    }
+                                }
+                                case ReadResult.BelowLowMark _ -> action.accept(List.of());
+                                case ReadResult.Overloaded busy ->
+                                        failed.accept(
+                                                Failures.of(ErrorCode.OVERLOADED, busy.what()));
+                                case ReadResult.Damaged bad ->
+                                        failed.accept(
+                                                Failures.of(
+                                                        ErrorCode.STORAGE_DAMAGED,
+                                                        partition.place()
+                                                                + " at offset "
+                                                                + bad.offset()
+                                                                + ": "
+                                                                + bad.what()));
+                            }
+                        });
+    }
+
+    private static Found found(StoredBatch batch, long offset) {
+        BatchView view = BatchRecords.view(batch);
+        BatchReader reader = BatchRecords.open(view, offset, offset + 1);
+        if (batch.control() || !reader.next()) {
+            return Found.NOTHING;
+        }
+        return new Found(shown(reader.record().key()), RecordScreen.dueMs(view, reader.record()));
+    }
+
+    /** Returns the start of a key as text, or in hexadecimal if it is not printable. */
+    private static String shown(@Nullable ByteBuffer key) {
+        if (key == null) {
+            return "";
+        }
+        byte[] start = new byte[Math.min(key.remaining(), SHOWN_KEY_BYTES)];
+        key.get(start);
+        String text = new String(start, StandardCharsets.UTF_8);
+        if (key.hasRemaining()) {
+            // The cut may have split a character.
+            text = text.substring(0, text.length() - 1);
+        }
+        boolean printable = text.chars().noneMatch(c -> Character.isISOControl(c) || c == '\uFFFD');
+        return (printable ? text : "0x" + HexFormat.of().formatHex(start))
+                + (key.hasRemaining() ? "..." : "");
+    }
+}

@@ -1,0 +1,75 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.core.consumer.DeliveryPlan;
+import io.hadron.core.consumer.ScreenedBatches;
+import io.hadron.core.consumer.ScreenedRecord;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.IntentTable;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.ReservedHeaders;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the keys and the delays of records. */
+final class RecordScreen {
+    /** Bounds the size of an entry. */
+    private static final int MAX_RECORDS = 16_384;
+
+    private RecordScreen() {}
+
+    static boolean hasDelays(List<StoredBatch> batches) {
+        for (StoredBatch batch : batches) {
+            if (!batch.control() && BatchRecords.view(batch).hasDelays()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Reads the records of a plan. For new records it reads on to the end of the batches, so that a
+     * batch is opened once.
+     */
+    static ScreenedBatches of(DeliveryPlan plan, List<StoredBatch> batches, IntentTable intents) {
+        long first = plan.ranges().first();
+        Intent undecided = intents.undecidedAt(first);
+        long end =
+                Math.min(
+                        batches.getLast().lastOffset() + 1,
+                        undecided != null ? undecided.to() : intents.decidedEnd(first));
+        end = Math.min(end, plan.fresh() ? first + MAX_RECORDS : plan.ranges().end());
+        List<ScreenedRecord> records = new ArrayList<>();
+        for (StoredBatch batch : batches) {
+            if (batch.control() || intents.isDropped(batch.baseOffset())) {
+                continue;
+            }
+            BatchView view = BatchRecords.view(batch);
+            BatchReader reader = BatchRecords.open(view, first, end);
+            while (reader.next()) {
+                RecordView record = reader.record();
+                if (plan.fresh() || plan.ranges().contains(record.offset())) {
+                    records.add(
+                            new ScreenedRecord(
+                                    record.offset(),
+                                    ScreenedRecord.laneOf(record.key()),
+                                    dueMs(view, record)));
+                }
+            }
+        }
+        return new ScreenedBatches(records, end, undecided != null);
+    }
+
+    /** Returns the end of a record's delay, or 0 if it has none. */
+    static long dueMs(BatchView batch, RecordView record) {
+        return batch.hasDelays()
+                ? Math.clamp(
+                        ReservedHeaders.number(record.header(ReservedHeaders.DELIVER_AT)),
+                        0,
+                        Long.MAX_VALUE / 2)
+                : 0;
+    }
+}

@@ -1,0 +1,134 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.log.StoredState;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.model.Dedupe;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.PartitionMachine;
+import io.hadron.proto.batch.BatchView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables that every replica derives from its log: producers, transactions and ids. One
+ * checkpoint stores them together. Shard thread only.
+ */
+final class PartitionTables {
+    private static final int PRODUCERS_EXPIRED_PER_CHECK = 1_000;
+
+    private final StreamController partition;
+    private final PartitionMachine machine;
+    private final ReplicaLog log;
+    private final StreamClock clock;
+    private final ProducerState producers;
+    private final BatchView view = new BatchView();
+    private TransactionState transactions;
+    private @Nullable IdState ids;
+
+    /** Loads the tables and replays the rest of the log. Blocks on the disk. */
+    PartitionTables(StreamController partition, PartitionMachine machine, StreamServices services) {
+        this.partition = partition;
+        this.machine = machine;
+        this.log = partition.log();
+        this.clock = services.clock();
+        this.producers =
+                new ProducerState(
+                        log.group(),
+                        log.shard(),
+                        services.logs().reader(),
+                        log.sizes().messageBytes());
+        StoredState state = StoredState.onDisk(log.shard().store(), log.group());
+        this.transactions =
+                new TransactionState(partition.place(), log, state, true, this::decided);
+        try {
+            loadIds(state);
+            producers.load(machine, transactions, ids, clock.millis());
+        } catch (InvariantViolation | IllegalArgumentException e) {
+            log.unreadable(e);
+        }
+    }
+
+    private void loadIds(StoredState state) {
+        Dedupe dedupe = partition.spec().dedupe();
+        ids = dedupe == null ? null : new IdState(log, dedupe.ids(), state);
+    }
+
+    TransactionState transactions() {
+        return transactions;
+    }
+
+    @Nullable IdState ids() {
+        return ids;
+    }
+
+    void replicated(StoredBatch batch) {
+        transactions.logged(view.wrap(batch.payload().bytes(), 0));
+        if (ids != null) {
+            ids.logged(view, clock.millis());
+        }
+        if (!batch.control()) {
+            machine.logged(ProducerState.info(view), batch.baseOffset());
+        }
+    }
+
+    void committed(long end) {
+        machine.committed(end, clock.millis());
+        transactions.committed(end);
+        if (machine.checkpointDue()) {
+            expireIds();
+            checkpoint();
+        }
+    }
+
+    private void decided(Intent intent) {
+        if (ids != null && transactions.intents().isDropped(intent.from())) {
+            ids.index().remove(intent.from(), intent.to());
+        }
+        partition.decided(intent);
+    }
+
+    void cut(long newEnd) {
+        machine.cut(newEnd);
+        transactions.cut(newEnd);
+        if (ids != null) {
+            ids.cut(newEnd);
+        }
+    }
+
+    void replaced(StoredState state) {
+        ProducerState.restore(machine, state, clock.millis());
+        transactions = new TransactionState(partition.place(), log, state, false, this::decided);
+        loadIds(state);
+    }
+
+    /** Forgets idle producers and old ids, stores the tables, and frees unused pages. */
+    void tidy() {
+        machine.expireProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
+        expireIds();
+        checkpoint();
+        transactions.evict();
+    }
+
+    private void expireIds() {
+        Dedupe dedupe = partition.spec().dedupe();
+        if (ids != null && dedupe != null) {
+            ids.expire(dedupe, clock.keptFrom(dedupe.horizon().toMillis()));
+        }
+    }
+
+    /** The log must be kept from this offset on, because no checkpoint can cover it yet. */
+    long neededFrom() {
+        return ids == null ? transactions.neededFrom() : transactions.appliedEnd();
+    }
+
+    void checkpoint() {
+        if (machine.hasUnstored() || (ids != null && ids.index().hasUnstored())) {
+            producers.store(machine.checkpoint());
+            transactions.store();
+            if (ids != null) {
+                ids.index().store();
+            }
+        }
+    }
+}

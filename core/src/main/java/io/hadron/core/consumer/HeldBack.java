@@ -1,0 +1,138 @@
+package io.hadron.core.consumer;
+
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * The messages of a group that wait for their key or for their time. This is durable state, changed
+ * only by applying entries.
+ *
+ * <p>A message behind its key is one of the group's waiting messages, with a time that is never
+ * due. A delayed message is kept apart, and has no lane yet.
+ */
+final class HeldBack {
+    private final WaitingRuns waiting;
+    private final KeyLanes lanes = new KeyLanes();
+
+    /** Their times are those of the publishers' wall clocks. */
+    private final WaitingRuns delayed = new WaitingRuns();
+
+    /** Delayed messages that were cancelled before the head reached them. */
+    private final TreeSet<Long> cancelled = new TreeSet<>();
+
+    HeldBack(WaitingRuns waiting) {
+        this.waiting = waiting;
+    }
+
+    KeyLanes lanes() {
+        return lanes;
+    }
+
+    WaitingRuns delayed() {
+        return delayed;
+    }
+
+    NavigableSet<Long> cancelled() {
+        return cancelled;
+    }
+
+    boolean isEmpty() {
+        return lanes.isEmpty() && delayed.isEmpty() && cancelled.isEmpty();
+    }
+
+    boolean isDelayed(long offset) {
+        return !delayed.select(OffsetRanges.single(offset), _ -> true).isEmpty();
+    }
+
+    /** Takes in a record that the head passes. */
+    void passed(ScreenedRecord record, boolean parked, long nowMs) {
+        long offset = record.offset();
+        if (record.dueMs() > 0) {
+            if (!cancelled.remove(offset)) {
+                delayed.add(offset, offset + 1, 0, record.dueMs());
+            }
+            return;
+        }
+        boolean first =
+                record.lane() == ScreenedRecord.NO_LANE || lanes.join(offset, record.lane(), nowMs);
+        waiting.add(
+                offset,
+                offset + 1,
+                0,
+                parked ? WaitingRuns.PARKED : first ? WaitingRuns.UNPARKED : WaitingRuns.BEHIND);
+    }
+
+    /** Gives a due message its delay or its lane. */
+    void screened(ScreenedRecord record, long nowMs) {
+        long offset = record.offset();
+        if (record.dueMs() > 0) {
+            waiting.remove(offset, offset + 1);
+            passed(record, false, nowMs);
+        } else if (!lanes.join(offset, record.lane(), nowMs)) {
+            waiting.holdBehind(OffsetRanges.single(offset));
+        }
+    }
+
+    void due(OffsetRanges ranges) {
+        for (int i = 0; i < ranges.size(); i++) {
+            delayed.remove(ranges.from(i), ranges.to(i));
+            waiting.add(ranges.from(i), ranges.to(i), 0, WaitingRuns.UNPARKED);
+        }
+    }
+
+    void cancel(long offset, long head) {
+        cancelled.headSet(head).clear();
+        if (offset < head) {
+            delayed.remove(offset, offset + 1);
+        } else {
+            cancelled.add(offset);
+        }
+    }
+
+    /** Makes parked messages due, unless they are behind their key. */
+    void unpark(OffsetRanges ranges) {
+        waiting.release(ranges);
+        for (int i = 0; i < ranges.size(); i++) {
+            for (KeyLanes.Place place : lanes.within(ranges.from(i), ranges.to(i))) {
+                if (!place.isFirst()) {
+                    waiting.holdBehind(OffsetRanges.single(place.offset()));
+                }
+            }
+        }
+    }
+
+    /** Takes messages out of their lanes, so that the next ones of their keys are due. */
+    void leave(OffsetRanges ranges) {
+        for (int i = 0; i < ranges.size(); i++) {
+            leave(ranges.from(i), ranges.to(i));
+        }
+    }
+
+    void leave(long from, long to) {
+        lanes.leave(from, to, first -> releaseBehind(OffsetRanges.single(first)));
+    }
+
+    private void releaseBehind(OffsetRanges ranges) {
+        waiting.release(waiting.select(ranges, time -> time == WaitingRuns.BEHIND));
+    }
+
+    /** Ends the ordering by key. */
+    void dissolveLanes() {
+        lanes.clear();
+        releaseBehind(OffsetRanges.of(0, Long.MAX_VALUE));
+    }
+
+    /**
+     * Forgets the messages in {@code [from, to)}. Returns the number of delayed ones among them.
+     */
+    long drop(long from, long to) {
+        leave(from, to);
+        return delayed.removeAny(from, to);
+    }
+
+    void clear() {
+        lanes.clear();
+        delayed.clear();
+        cancelled.clear();
+    }
+}

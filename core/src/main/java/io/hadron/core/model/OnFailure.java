@@ -1,0 +1,29 @@
+package io.hadron.core.model;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** What a key-ordered group does with the later messages of a key when a message fails. */
+public enum OnFailure {
+    /** The later messages wait until the failed one is acked or given up. */
+    HOLD("hold"),
+    /** The later messages go on. The failed one joins the end of the line when its retry is due. */
+    SKIP("skip"),
+    /** The failed message becomes a dead letter at once. */
+    DEAD_LETTER("deadLetter");
+
+    private final String text;
+
+    OnFailure(String text) {
+        this.text = text;
+    }
+
+    public static Optional<OnFailure> of(String text) {
+        return Arrays.stream(values()).filter(value -> value.text.equals(text)).findFirst();
+    }
+
+    /** Returns the name used in documents. */
+    public String text() {
+        return text;
+    }
+}

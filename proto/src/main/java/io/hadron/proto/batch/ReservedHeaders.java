@@ -1,0 +1,39 @@
+package io.hadron.proto.batch;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** The record headers that brokers read. */
+public final class ReservedHeaders {
+    /** The id by which an OutTable stream recognizes a record. It is the id of a CloudEvent. */
+    public static final String ID = "ce_id";
+
+    /**
+     * The time before which no consumer group gets the record, as decimal milliseconds since 1970.
+     */
+    public static final String DELIVER_AT = "hadron-deliver-at";
+
+    private ReservedHeaders() {}
+
+    /**
+     * Parses decimal digits. Returns -1 if the value is anything else, or not below {@link
+     * Long#MAX_VALUE}.
+     */
+    public static long number(@Nullable ByteBuffer value) {
+        if (value == null || !value.hasRemaining()) {
+            return -1;
+        }
+        long number = 0;
+        for (int at = value.position(); at < value.limit(); at++) {
+            int digit = value.get(at) - '0';
+            if (digit < 0 || digit > 9 || number > Long.MAX_VALUE / 10) {
+                return -1;
+            }
+            number = number * 10 + digit;
+            if (number < 0) {
+                return -1;
+            }
+        }
+        return number == Long.MAX_VALUE ? -1 : number;
+    }
+}
