@@ -26,6 +26,7 @@
     <module>server</module>
     <module>client-java</module>
     <module>spring-boot-starter</module>
+    <module>outbox</module>
     <module>cli</module>
     <module>simulation</module>
     <module>bench</module>
@@ -54,11 +55,13 @@
     <kafka.version>4.3.1</kafka.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.12.1</lz4.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.18.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -139,6 +142,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-client-java</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-outbox</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

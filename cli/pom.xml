@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
+      <artifactId>hadron-outbox</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
       <artifactId>hadron-server</artifactId>
       <scope>runtime</scope>
     </dependency>

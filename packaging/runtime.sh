@@ -8,7 +8,7 @@ keep_own_natives() {
 # Makes a Java runtime in $2.
 link_runtime() {
     "$1/bin/jlink" -J-XX:TieredStopAtLevel=1 --output "$2" --strip-java-debug-attributes --no-header-files --no-man-pages \
-        --add-modules java.base,java.compiler,java.instrument,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.crypto.ec,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.unsupported,jdk.zipfs
+        --add-modules java.base,java.compiler,java.instrument,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
 }
 
 # Copies this machine's C libraries for all programs below $2, to the places where the loader looks.

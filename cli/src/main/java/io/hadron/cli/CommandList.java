@@ -9,6 +9,7 @@ import io.hadron.cli.demo.DemoCommand;
 import io.hadron.cli.group.DlqCommand;
 import io.hadron.cli.group.ExplainCommand;
 import io.hadron.cli.group.GroupCommand;
+import io.hadron.cli.outbox.OutboxCommand;
 import io.hadron.cli.schema.ApplyCommand;
 import io.hadron.cli.schema.DeleteCommand;
 import io.hadron.cli.schema.DescribeCommand;
@@ -47,6 +48,7 @@ final class CommandList {
                     DlqCommand.class,
                     ExplainCommand.class,
                     TxCommand.class,
+                    OutboxCommand.class,
                     ClusterCommand.class,
                     NodeCommand.class,
                     DoctorCommand.class,

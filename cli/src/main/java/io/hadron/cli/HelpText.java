@@ -18,7 +18,7 @@ final class HelpText {
 
     static {
         GROUPS.put("Try it", List.of("demo", "server"));
-        GROUPS.put("Records", List.of("pub", "sub", "peek"));
+        GROUPS.put("Records", List.of("pub", "sub", "peek", "outbox"));
         GROUPS.put(
                 "Streams and groups",
                 List.of("stream", "plan", "apply", "get", "describe", "delete", "wait", "lint"));

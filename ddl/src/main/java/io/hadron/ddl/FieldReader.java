@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * #finish()} reports all others as unknown. A field with a problem is treated as absent after the
  * problem is reported.
  */
-final class FieldReader {
+public final class FieldReader {
     private final String path;
     private final Place place;
     private final Problems problems;
@@ -86,21 +86,21 @@ final class FieldReader {
         return entry == null ? place : entry.key().place();
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return fields.containsKey(name);
     }
 
     /** Returns the text of a field, whether it is quoted or not. */
-    Optional<String> text(String name) {
+    public Optional<String> text(String name) {
         return scalar(name).map(YamlNode.Scalar::text);
     }
 
-    Optional<String> requiredText(String name) {
+    public Optional<String> requiredText(String name) {
         require(name);
         return text(name);
     }
 
-    Optional<Integer> integer(String name, int min, int max) {
+    public Optional<Integer> integer(String name, int min, int max) {
         return scalar(name)
                 .flatMap(scalar -> {
                     Optional<Integer> value = parsed(scalar, min, max);
@@ -118,7 +118,7 @@ final class FieldReader {
                 });
     }
 
-    Optional<Duration> duration(String name) {
+    public Optional<Duration> duration(String name) {
         return parsed(name, DurationText::parse);
     }
 
@@ -130,12 +130,13 @@ final class FieldReader {
      * Returns a parsed value. The parser must throw IllegalArgumentException with a description of
      * the error.
      */
-    <T> Optional<T> parsed(String name, Function<String, T> parser) {
+    public <T> Optional<T> parsed(String name, Function<String, T> parser) {
         return text(name).flatMap(text -> valid(name, () -> parser.apply(text)));
     }
 
     /** Returns a value that must be one of the given words. */
-    <T> Optional<T> word(String name, Function<String, Optional<T>> parser, Set<String> words) {
+    public <T> Optional<T> word(
+            String name, Function<String, Optional<T>> parser, Set<String> words) {
         Optional<String> text = text(name);
         Optional<T> value = text.flatMap(parser);
         if (text.isPresent() && value.isEmpty()) {
@@ -167,7 +168,7 @@ final class FieldReader {
     }
 
     /** Returns a reader for a nested mapping, which is empty if the field is absent. */
-    FieldReader mapping(String name) {
+    public FieldReader mapping(String name) {
         known.add(name);
         YamlNode.Entry entry = fields.get(name);
         if (entry == null) {
@@ -197,7 +198,7 @@ final class FieldReader {
         return texts;
     }
 
-    void require(String name) {
+    public void require(String name) {
         if (!fields.containsKey(name)) {
             known.add(name);
             wrong.add(name);
@@ -213,7 +214,7 @@ final class FieldReader {
         }
     }
 
-    void problem(String name, String message) {
+    public void problem(String name, String message) {
         wrong.add(name);
         problems.add(
                 ProblemCode.INVALID_VALUE,
@@ -222,21 +223,13 @@ final class FieldReader {
                 "correct it");
     }
 
-    void notAvailable(String name, String what) {
-        problems.add(
-                ProblemCode.NOT_AVAILABLE_YET,
-                placeOf(name),
-                what + " is not available yet",
-                "leave " + pathOf(name) + " out");
-    }
-
-    /** Marks all fields as known. */
-    void ignoreAll() {
-        known.addAll(fields.keySet());
+    /** Whether a problem with the value of the field was reported. */
+    boolean isWrong(String name) {
+        return wrong.contains(name);
     }
 
     /** Reports all fields that were not requested. */
-    void finish() {
+    public void finish() {
         fields.forEach((name, entry) -> {
             if (!known.contains(name)) {
                 unknown(name, entry);

@@ -50,12 +50,12 @@ final class CliProcess implements AutoCloseable {
         return out.readLine();
     }
 
-    /** Reads standard error up to a line that contains this text. */
-    void awaitMessage(String text) throws IOException {
+    /** Reads standard error up to a line that contains this text, and returns it. */
+    String awaitMessage(String text) throws IOException {
         StringBuilder seen = new StringBuilder();
         for (String line = err.readLine(); line != null; line = err.readLine()) {
             if (line.contains(text)) {
-                return;
+                return line;
             }
             seen.append(line).append('\n');
         }

@@ -71,7 +71,8 @@ final class Walls {
                             Map.entry("client", List.of("proto")),
                             Map.entry("spring", List.of("client", "proto")),
                             // The server is on the command line's class path at run time only.
-                            Map.entry("cli", List.of("client", "core", "ddl", "proto")),
+                            Map.entry("cli", List.of("client", "core", "ddl", "outbox", "proto")),
+                            Map.entry("outbox", List.of("client", "core", "ddl", "proto")),
                             Map.entry("simulation", List.of("control", "core", "proto", "storage")),
                             Map.entry("bench", List.of("client", "core", "proto", "storage")),
                             // Nodes are processes to it: it never calls the server.
@@ -86,6 +87,7 @@ final class Walls {
     private static final Map<String, List<String>> LIBRARIES =
             new TreeMap<>(
                     Map.ofEntries(
+                            Map.entry("org.postgresql..", List.of("io.hadron.outbox")),
                             Map.entry("org.rocksdb..", List.of("io.hadron.storage.rocksdb..")),
                             Map.entry("org.apache.ratis..", List.of("io.hadron.raft..")),
                             Map.entry(

@@ -1,0 +1,258 @@
+package io.hadron.cli.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A database server of the machine's packages, with its own data and port. Started by root, it runs
+ * as the package's user.
+ */
+final class TestDatabase implements AutoCloseable {
+    private final String dialect;
+    private final Path programs;
+    private final Path folder;
+    private final int port = freePort();
+    private Process server;
+
+    private TestDatabase(String dialect, Path programs) throws IOException {
+        this.dialect = dialect;
+        this.programs = programs;
+        this.folder = Files.createTempDirectory("hadron-" + dialect);
+        if (isRoot()) {
+            Files.setOwner(
+                    folder,
+                    folder.getFileSystem()
+                            .getUserPrincipalLookupService()
+                            .lookupPrincipalByName(owner()));
+        }
+    }
+
+    /**
+     * Starts a server with a database and a user "shop", who is no superuser. Skips the test if the
+     * server is not installed.
+     */
+    static TestDatabase start(String dialect) throws Exception {
+        Path programs = programsOf(dialect);
+        assumeTrue(
+                programs != null,
+                "needs the server of " + dialect + ": apt-get install postgresql mariadb-server");
+        TestDatabase database = new TestDatabase(dialect, programs);
+        database.install();
+        return database;
+    }
+
+    private static Path programsOf(String dialect) throws IOException {
+        if (dialect.equals("mariadb")) {
+            return Files.isExecutable(Path.of("/usr/sbin/mariadbd")) ? Path.of("/usr/sbin") : null;
+        }
+        Path versions = Path.of("/usr/lib/postgresql");
+        try (Stream<Path> found =
+                Files.isDirectory(versions) ? Files.list(versions) : Stream.empty()) {
+            return found.map(version -> version.resolve("bin"))
+                    .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
+                    .max(Comparator.naturalOrder())
+                    .orElse(null);
+        }
+    }
+
+    /** Below the ports of outgoing connections, so that none takes it while the server is down. */
+    private static int freePort() {
+        IOException last = null;
+        for (int attempt = 0; attempt < 100; attempt++) {
+            try (ServerSocket probe =
+                    new ServerSocket(
+                            ThreadLocalRandom.current().nextInt(14_000, 16_000),
+                            1,
+                            InetAddress.getLoopbackAddress())) {
+                return probe.getLocalPort();
+            } catch (IOException taken) {
+                last = taken;
+            }
+        }
+        throw new AssertionError("no free port", last);
+    }
+
+    private static boolean isRoot() {
+        return System.getProperty("user.name").equals("root");
+    }
+
+    boolean isPostgres() {
+        return dialect.equals("postgres");
+    }
+
+    private String owner() {
+        return isPostgres() ? "postgres" : "mysql";
+    }
+
+    private Process run(String... command) throws IOException {
+        List<String> line =
+                new ArrayList<>(
+                        isRoot()
+                                ? List.of(
+                                        "setpriv",
+                                        "--reuid",
+                                        owner(),
+                                        "--regid",
+                                        owner(),
+                                        "--clear-groups")
+                                : List.of());
+        line.addAll(List.of(command));
+        return new ProcessBuilder(line)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+                .start();
+    }
+
+    private void install() throws Exception {
+        Process installing =
+                isPostgres()
+                        ? run(
+                                programs + "/initdb",
+                                "-N",
+                                "-A",
+                                "trust",
+                                "-U",
+                                "admin",
+                                "-E",
+                                "UTF8",
+                                "--no-locale",
+                                "data")
+                        : run(
+                                "mariadb-install-db",
+                                "--no-defaults",
+                                "--datadir=" + folder + "/data",
+                                "--auth-root-authentication-method=normal",
+                                "--skip-test-db",
+                                "--innodb-log-file-size=8M");
+        assertThat(installing.waitFor()).as(Files.readString(folder.resolve("log"))).isZero();
+        restart();
+        try (Connection admin = admin();
+                Statement statement = admin.createStatement()) {
+            for (String sql :
+                    isPostgres()
+                            ? List.of(
+                                    "CREATE USER shop PASSWORD 'secret'",
+                                    "CREATE DATABASE shop OWNER shop")
+                            : List.of(
+                                    "CREATE DATABASE shop",
+                                    "CREATE USER shop@'127.0.0.1' IDENTIFIED BY 'secret'",
+                                    "GRANT ALL ON shop.* TO shop@'127.0.0.1'")) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    private Connection admin() throws SQLException {
+        return isPostgres()
+                ? DriverManager.getConnection(url().replace("/shop", "/postgres"), "admin", "")
+                : DriverManager.getConnection(url().replace("/shop", "/"), "root", "");
+    }
+
+    void restart() throws IOException {
+        server =
+                isPostgres()
+                        ? run(
+                                programs + "/postgres",
+                                "-D",
+                                "data",
+                                "-p",
+                                "" + port,
+                                "-h",
+                                "127.0.0.1",
+                                "-k",
+                                "",
+                                "-c",
+                                "dynamic_shared_memory_type=mmap")
+                        : run(
+                                programs + "/mariadbd",
+                                "--no-defaults",
+                                "--datadir=" + folder + "/data",
+                                "--port=" + port,
+                                "--bind-address=127.0.0.1",
+                                "--socket=" + folder + "/socket",
+                                "--skip-name-resolve",
+                                "--innodb-log-file-size=8M");
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> {
+                    admin().close();
+                    return true;
+                });
+    }
+
+    /** Sends SIGKILL to the server and its processes. */
+    void kill() throws InterruptedException {
+        List<ProcessHandle> children = server.descendants().toList();
+        server.destroyForcibly().waitFor();
+        children.forEach(ProcessHandle::destroyForcibly);
+        // An orphan may never be reaped, but it loses its command when it ends.
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
+    }
+
+    String url() {
+        return "jdbc:"
+                + (isPostgres() ? "postgresql" : "mariadb")
+                + "://127.0.0.1:"
+                + port
+                + "/shop";
+    }
+
+    Connection connect() throws SQLException {
+        return DriverManager.getConnection(url(), "shop", "secret");
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    List<String> query(String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            while (result.next()) {
+                values.add(result.getString(1));
+            }
+        }
+        return values;
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        List<ProcessHandle> children = server.descendants().toList();
+        server.destroy();
+        if (!server.waitFor(20, TimeUnit.SECONDS)) {
+            server.destroyForcibly().waitFor();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

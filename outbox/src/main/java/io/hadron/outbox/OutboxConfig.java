@@ -1,0 +1,155 @@
+package io.hadron.outbox;
+
+import io.hadron.ddl.FieldReader;
+import io.hadron.ddl.SettingsFile;
+import io.hadron.ddl.SourceFile;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of a connector. Immutable. */
+public final class OutboxConfig {
+    private static final int MAX_BATCH = 10_000;
+    private static final String NAME = "([A-Za-z_][A-Za-z0-9_$]*|\"[^\"']+\"|`[^`']+`)";
+    private static final Pattern TABLE = Pattern.compile(NAME + "([.]" + NAME + ")?");
+
+    /** The attributes of CloudEvents that no column supplies. */
+    record Attributes(@Nullable String type, String source, String contentType) {}
+
+    private final Database database;
+    private final String table;
+    private final Map<Part, String> columns = new EnumMap<>(Part.class);
+    private final @Nullable String stream;
+    private final boolean marks;
+    private final int batch;
+    private final Duration poll;
+    private final Attributes attributes;
+    private final @Nullable InetSocketAddress metrics;
+
+    private OutboxConfig(FieldReader fields, Map<String, String> variables) {
+        database = Database.read(fields.mapping("database"), variables);
+        table = fields.parsed("table", OutboxConfig::tableName).orElse("outbox");
+        readColumns(fields.mapping("columns"));
+        stream = fields.text("stream").orElse(null);
+        if (!columns.containsKey(Part.STREAM)) {
+            fields.require("stream");
+        }
+        marks =
+                fields.word(
+                                "after",
+                                text ->
+                                        Optional.of(text)
+                                                .filter(List.of("delete", "mark")::contains),
+                                new TreeSet<>(List.of("delete", "mark")))
+                        .filter("mark"::equals)
+                        .isPresent();
+        batch = fields.integer("batch", 1, MAX_BATCH).orElse(1_000);
+        poll = fields.duration("poll").orElse(Duration.ofMillis(50));
+        if (poll.toMillis() < 1 || poll.compareTo(Duration.ofHours(1)) > 0) {
+            fields.problem("poll", "must be 1ms to 1h");
+        }
+        attributes = readAttributes(fields.mapping("cloudEvents"), table);
+        FieldReader listener = fields.mapping("metrics");
+        metrics = fields.has("metrics") ? readAddress(listener) : null;
+    }
+
+    /**
+     * Parses a file of settings.
+     *
+     * @param variables the environment, which may hold the password
+     * @throws OutboxException with all problems of the file
+     */
+    public static OutboxConfig parse(SourceFile file, Map<String, String> variables) {
+        List<String> problems = new ArrayList<>();
+        OutboxConfig config =
+                SettingsFile.read(
+                        file,
+                        fields -> new OutboxConfig(fields, variables),
+                        problem -> problems.add(problem.toString()));
+        if (config == null) {
+            throw new OutboxException(
+                    String.join("\n", problems), "hadron outbox run --help shows an example");
+        }
+        return config;
+    }
+
+    /** Returns a table's name if it is safe in SQL: one or two identifiers, which may be quoted. */
+    public static String tableName(String text) {
+        if (!TABLE.matcher(text).matches()) {
+            throw new IllegalArgumentException("must be NAME or SCHEMA.NAME");
+        }
+        return text;
+    }
+
+    private void readColumns(FieldReader fields) {
+        for (Part part : Part.values()) {
+            fields.text(part.setting()).ifPresent(name -> columns.put(part, name));
+        }
+        fields.finish();
+    }
+
+    private static Attributes readAttributes(FieldReader fields, String table) {
+        Attributes read =
+                new Attributes(
+                        fields.text("type").orElse(null),
+                        fields.text("source")
+                                .orElse("/outbox/" + table.replaceAll("[^A-Za-z0-9_.]", "")),
+                        fields.text("contentType").orElse("application/json"));
+        fields.finish();
+        return read;
+    }
+
+    private static InetSocketAddress readAddress(FieldReader fields) {
+        fields.require("port");
+        InetSocketAddress address =
+                new InetSocketAddress(
+                        fields.text("host").orElse("127.0.0.1"),
+                        fields.integer("port", 0, 65_535).orElse(0));
+        fields.finish();
+        return address;
+    }
+
+    Database database() {
+        return database;
+    }
+
+    String table() {
+        return table;
+    }
+
+    /** Returns the column that the settings name for a role, or null. */
+    @Nullable String column(Part part) {
+        return columns.get(part);
+    }
+
+    @Nullable String stream() {
+        return stream;
+    }
+
+    boolean marks() {
+        return marks;
+    }
+
+    int batch() {
+        return batch;
+    }
+
+    Duration poll() {
+        return poll;
+    }
+
+    Attributes attributes() {
+        return attributes;
+    }
+
+    @Nullable InetSocketAddress metrics() {
+        return metrics;
+    }
+}

@@ -1,0 +1,110 @@
+package io.hadron.outbox;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The counters of a connector, and their page for Prometheus. Thread-safe. */
+final class OutboxMetrics implements AutoCloseable {
+    private final OutboxConfig config;
+    private final LongAdder published = new LongAdder();
+    private final LongAdder duplicates = new LongAdder();
+    private final LongAdder refused = new LongAdder();
+    private volatile boolean working;
+    private @Nullable HttpServer server;
+
+    OutboxMetrics(OutboxConfig config) {
+        this.config = config;
+    }
+
+    /** Serves the page if the settings name a port. */
+    void listen(Consumer<String> say) {
+        InetSocketAddress address = config.metrics();
+        if (address == null) {
+            return;
+        }
+        try {
+            server = HttpServer.create(address, 0, "/metrics", this::answer);
+        } catch (IOException e) {
+            throw new OutboxException(
+                    "cannot listen on "
+                            + address.getHostString()
+                            + ":"
+                            + address.getPort()
+                            + ": "
+                            + e.getMessage(),
+                    "choose another metrics.port");
+        }
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.start();
+        say.accept(
+                "Metrics at http://"
+                        + address.getHostString()
+                        + ":"
+                        + server.getAddress().getPort()
+                        + "/metrics");
+    }
+
+    void count(Round round) {
+        published.add(round.confirmed().size() - round.duplicates());
+        duplicates.add(round.duplicates());
+        refused.add(round.refused().size());
+    }
+
+    void working(boolean now) {
+        working = now;
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] page = page().getBytes(StandardCharsets.UTF_8);
+            boolean head = exchange.getRequestMethod().equals("HEAD");
+            exchange.getResponseHeaders()
+                    .set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+            exchange.sendResponseHeaders(200, head ? -1 : page.length);
+            if (!head) {
+                exchange.getResponseBody().write(page);
+            }
+        }
+    }
+
+    /** One scrape at a time opens a connection to the database. */
+    private synchronized String page() {
+        String page =
+                line("working", working ? 1 : 0)
+                        + line("published_total", published.sum())
+                        + line("duplicates_total", duplicates.sum())
+                        + line("refused_total", refused.sum());
+        try {
+            TableStatus table = TableStatus.of(config);
+            Double age = table.oldestSeconds();
+            return page
+                    + line("database_up", 1)
+                    + line("rows_waiting", table.waiting())
+                    + line("rows_refused", table.refused())
+                    + (age == null ? "" : line("oldest_age_seconds", age));
+        } catch (SQLException | OutboxException e) {
+            // A missing figure must not look like an empty table.
+            return page + line("database_up", 0);
+        }
+    }
+
+    private static String line(String name, Number value) {
+        return "# TYPE hadron_outbox_%1$s %2$s\nhadron_outbox_%1$s %3$s\n"
+                .formatted(name, name.endsWith("_total") ? "counter" : "gauge", value);
+    }
+
+    @Override
+    public void close() {
+        if (server != null) {
+            server.stop(0);
+        }
+    }
+}
