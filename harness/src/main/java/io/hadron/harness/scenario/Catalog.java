@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The list of all scenarios. */
 public final class Catalog {
     /** The scenarios of a short run, which take only seconds and find most failures. */
-    public static final List<String> SHORT = List.of("F06", "F26", "F61");
+    public static final List<String> SHORT = List.of("F06", "F26", "F61", "F76");
 
     /** The scenarios that also work in containers, since they only kill, suspend and stop nodes. */
     private static final Set<String> IN_CONTAINERS =
@@ -34,6 +34,7 @@ public final class Catalog {
         all.addAll(NetworkScenarios.all());
         all.addAll(Upgrades.all());
         all.addAll(TransactionScenarios.all());
+        all.addAll(OutTableScenarios.all());
         all.sort(Comparator.comparing(Scenario::id));
         return List.copyOf(all);
     }
