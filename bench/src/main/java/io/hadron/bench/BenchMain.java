@@ -1,6 +1,8 @@
 package io.hadron.bench;
 
 import io.hadron.bench.compare.CompareCommand;
+import io.hadron.bench.feature.IdsCommand;
+import io.hadron.bench.feature.KeysCommand;
 import io.hadron.client.HadronException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,6 +17,8 @@ import picocli.CommandLine.Command;
             LoadCommand.Consume.class,
             LoadCommand.EndToEnd.class,
             LoadCommand.Transact.class,
+            IdsCommand.class,
+            KeysCommand.class,
             CompareCommand.class,
             JmhCommand.class,
         })

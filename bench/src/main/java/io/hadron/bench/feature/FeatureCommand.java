@@ -1,0 +1,94 @@
+package io.hadron.bench.feature;
+
+import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.Publisher;
+import io.hadron.client.ReceiptCallback;
+import io.hadron.client.admin.ObjectRef;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import picocli.CommandLine.Option;
+
+/** Runs some variants of a load in turns, and prints their median rates relative to a baseline. */
+public abstract class FeatureCommand implements Callable<Integer> {
+    @Option(
+            names = "--url",
+            description = "The node (${DEFAULT-VALUE}).",
+            defaultValue = "${env:HADRON_URL:-hadron://localhost:7400}")
+    private String url = "";
+
+    @Option(
+            names = "--rounds",
+            description = "Measured rounds, after one to warm up (${DEFAULT-VALUE}).")
+    private int rounds = 5;
+
+    /** Returns the names of the variants. The first is the baseline. */
+    abstract List<String> variants();
+
+    /** Runs one variant on a new stream of this name, and returns its records a second. */
+    abstract double run(HadronClient client, String variant, String stream)
+            throws InterruptedException;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (rounds < 1) {
+            throw new IllegalArgumentException("--rounds must be at least 1");
+        }
+        Map<String, List<Double>> rates = new LinkedHashMap<>();
+        try (HadronClient client = HadronClient.connect(url)) {
+            for (int round = 0; round <= rounds; round++) {
+                for (String variant : variants()) {
+                    double rate = measure(client, variant);
+                    if (round > 0) {
+                        rates.computeIfAbsent(variant, _ -> new ArrayList<>()).add(rate);
+                    }
+                }
+            }
+        }
+        rates.values().forEach(Collections::sort);
+        double baseline = rates.values().iterator().next().get(rounds / 2);
+        rates.forEach((variant, all) ->
+                System.out.printf(
+                        Locale.ROOT,
+                        "%-12s %,10.0f records/s  (%,.0f to %,.0f)  %.2f x%n",
+                        variant,
+                        all.get(rounds / 2),
+                        all.getFirst(),
+                        all.getLast(),
+                        all.get(rounds / 2) / baseline));
+        return 0;
+    }
+
+    private double measure(HadronClient client, String variant) throws InterruptedException {
+        String name = "bench-" + Long.toString(System.nanoTime(), Character.MAX_RADIX);
+        double rate = run(client, variant, name);
+        List<ObjectRef> made = new ArrayList<>(List.of(new ObjectRef("Stream", "default", name)));
+        client.admin().get("Group", "default", name).forEach(group -> made.add(group.ref()));
+        client.admin().delete(made, true);
+        return rate;
+    }
+
+    /** Publishes this many events, and returns the seconds until all are confirmed. */
+    static double publish(Publisher publisher, int count, IntFunction<Event> events) {
+        AtomicReference<HadronException> failure = new AtomicReference<>();
+        ReceiptCallback callback = ReceiptCallback.of("", _ -> {}, failure::set);
+        long start = System.nanoTime();
+        for (int i = 0; i < count; i++) {
+            publisher.publish(events.apply(i), callback);
+        }
+        publisher.flush();
+        HadronException failed = failure.get();
+        if (failed != null) {
+            throw failed;
+        }
+        return (System.nanoTime() - start) / 1e9;
+    }
+}
