@@ -119,7 +119,10 @@ class FiguresTest {
                         "latency-always-5000",
                         "latency-os-20000",
                         "consume-batch",
-                        "consume-each", "tx-move-1", "tx-bulk").hasSize(18);
+                        "consume-each",
+                        "tx-move-1",
+                        "tx-bulk")
+                .hasSize(18);
         assertThat(ids(Sessions.of(true, id -> id.startsWith("latency-os"))))
                 .containsExactly("latency-os-5000", "latency-os-20000");
     }

@@ -1,7 +1,5 @@
 package io.hadron.raft.host;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import io.hadron.raft.ControllerConfig;
 import io.hadron.raft.ControllerConfig.Listen;
 import io.hadron.raft.ControllerStartException;
@@ -15,6 +13,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** The Raft server of this node, with checks of its port and its log. */
 public final class RaftHost implements Closeable {
     /** Longest wait for Ratis to begin closing itself. */
-private static final int OWN_CLOSE_MS = 2_000;
+    private static final int OWN_CLOSE_MS = 2_000;
 
-private final CrcStateMachine machine; private final Listen listen;
+    private final CrcStateMachine machine;
+    private final Listen listen;
     private final ControllerDirectory directory;
     private final RaftProperties properties;
     private final RaftServer server;
@@ -41,7 +42,8 @@ private final CrcStateMachine machine; private final Listen listen;
             ControllerConfig config, ControllerDirectory directory, CrcStateMachine machine)
             throws IOException {
         this.listen = config.listen();
-        this.directory = directory; this.machine = machine;
+        this.directory = directory;
+        this.machine = machine;
         this.properties = RaftSettings.of(config, directory.raftDir(), directory.isAlone());
         RaftGroupId groupId = RaftGroupId.valueOf(config.identity().clusterId());
         String address = listen.address(listen.port());
@@ -181,10 +183,19 @@ private final CrcStateMachine machine; private final Listen listen;
 
     @Override
     public void close() throws IOException {
-        // Ratis closes itself after a failed entry. An earlier close would wait forever for that entry.
-for (int ms = 0; ms < OWN_CLOSE_MS && machine.hasFailed() && isAlive(); ms++) { LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)); }
-server.close(); }
+        // Ratis closes itself after a failed entry. An earlier close would wait forever for that
+        // entry.
+        for (int ms = 0; ms < OWN_CLOSE_MS && machine.hasFailed() && isAlive(); ms++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        server.close();
+    }
 
-private boolean isAlive() { try { return view.division().getInfo().isAlive(); } catch (RuntimeException notStarted) { return false; }
+    private boolean isAlive() {
+        try {
+            return view.division().getInfo().isAlive();
+        } catch (RuntimeException notStarted) {
+            return false;
+        }
     }
 }

@@ -104,7 +104,7 @@ public final class ElectionWatch implements AutoCloseable {
     public synchronized void seated(boolean voter) {
         seated = voter;
         // The log may already hold newer members, without this node as a voter.
-inside.get().pauseElections(!voter || !isVoter());
+        inside.get().pauseElections(!voter || !isVoter());
     }
 
     /**
