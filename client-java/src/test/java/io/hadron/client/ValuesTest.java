@@ -84,7 +84,7 @@ class ValuesTest {
 
     @Test
     void plainRecordsHaveNoCloudEventsAttributes() {
-        assertThatThrownBy(() -> Event.record("k", "v").id("x"))
+        assertThatThrownBy(() -> Event.record("k", "v").subject("x"))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("Event.of");
         assertThat(Event.record("k", null).value()).isNull();

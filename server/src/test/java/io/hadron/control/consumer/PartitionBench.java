@@ -337,10 +337,10 @@ final class PartitionBench implements AutoCloseable {
         assertThat(defects).isEmpty();
     }
 
-    /** Returns a group that the partition does not know. */
-    static SchemaObject.GroupInfo unconfiguredGroup() {
+    /** Returns the definition of a group. A null id makes the consumer machine fail. */
+    static SchemaObject.GroupInfo definition(ObjectId id) {
         return new SchemaObject.GroupInfo(
-                ObjectMeta.created(new ObjectId(77), Labels.NONE, null, 0),
+                ObjectMeta.created(id, Labels.NONE, null, 0),
                 QualifiedName.of("default", "late"),
                 new ObjectId(1),
                 GroupSpec.of(new ObjectName("orders")));

@@ -286,7 +286,7 @@ class PartitionBenchTest {
             bench.on(() ->
                     GroupOperations.figures(
                             bench.consumers,
-                            null,
+                            PartitionBench.definition(null),
                             figures -> {
                                 throw new AssertionError("figures of nothing: " + figures);
                             },
@@ -486,7 +486,7 @@ class PartitionBenchTest {
             bench.on(() ->
                     GroupOperations.figures(
                             bench.consumers,
-                            PartitionBench.unconfiguredGroup(),
+                            PartitionBench.definition(new ObjectId(77)),
                             figures -> {
                                 throw new AssertionError("figures of nothing: " + figures);
                             },
