@@ -85,15 +85,18 @@ final class DeliveryPump {
             deliver(plan, batches);
             return;
         }
+        // A single retry reads only its batch, and must not displace the batches of the next
+        // messages.
+        boolean aside = plan.ranges().count() == 1 && group.isAbove(plan.ranges().first());
         // The machine keeps the plan until the read comes back; other groups go on.
         boolean _ =
                 partition.read(
                         plan.ranges().first(),
-                        partition.log().sizes().messageBytes(),
-                        result -> read(plan, result));
+                        aside ? 1 : partition.log().sizes().messageBytes(),
+                        result -> read(plan, result, aside));
     }
 
-    private void read(DeliveryPlan plan, ReadResult result) {
+    private void read(DeliveryPlan plan, ReadResult result, boolean aside) {
         if (!leader.isLeading()) {
             if (result instanceof ReadResult.Batches found) {
                 found.batches().forEach(batch -> batch.payload().release());
@@ -106,6 +109,7 @@ final class DeliveryPump {
                 leader.abandon(plan);
                 pause();
             }
+            case ReadResult.Batches found when aside -> deliver(plan, found.batches());
             case ReadResult.Batches found -> {
                 HeldBatches group =
                         held.computeIfAbsent(plan.group(), id -> new HeldBatches(memory));

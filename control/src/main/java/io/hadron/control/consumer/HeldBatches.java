@@ -47,6 +47,12 @@ final class HeldBatches {
         return select(batches, offset, end);
     }
 
+    /** Whether batches are held, and all of them lie above this offset. */
+    boolean isAbove(long offset) {
+        StoredBatch first = batches.peek();
+        return first != null && first.baseOffset() > offset;
+    }
+
     private static List<StoredBatch> select(
             Collection<StoredBatch> batches, long offset, long end) {
         List<StoredBatch> found = new ArrayList<>();
