@@ -3,7 +3,7 @@ package io.hadron.core.model;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a key-ordered group does with the later messages of a key when a message fails. */
+/** The effect of a failed message on the later messages of its key. */
 public enum OnFailure {
     /** The later messages wait until the failed one is acked or given up. */
     HOLD("hold"),

@@ -92,7 +92,8 @@ public final class ClusterView {
 
     /** Returns the partitions of a stream, by index. */
     public List<StreamMetadata.PartitionMetadata> partitions(String stream) {
-        return client.admin().metadata(List.of("default/" + stream)).getFirst().partitions();
+        String name = stream.contains("/") ? stream : "default/" + stream;
+        return client.admin().metadata(List.of(name)).getFirst().partitions();
     }
 
     /** Returns the indexes of the partitions that a node leads. */
