@@ -223,7 +223,7 @@ public final class FieldReader {
                 "correct it");
     }
 
-    /** Whether a problem with the value of the field was reported. */
+    /** Returns whether a problem with the value of the field was reported. */
     boolean isWrong(String name) {
         return wrong.contains(name);
     }

@@ -179,7 +179,10 @@ final class OutTableRun {
                         record -> stored.put(record.offset(), row(record.value())));
     }
 
-    /** Whether all rows are published and read, and all keys but the failing one are processed. */
+    /**
+     * Returns whether all rows are published and read, and all keys but the failing one are
+     * processed.
+     */
     boolean isDoneButForTheFailingKey() {
         Set<Long> acked = ackedOffsets();
         return isWritten()

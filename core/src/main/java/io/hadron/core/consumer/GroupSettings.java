@@ -75,8 +75,8 @@ public record GroupSettings(
     }
 
     /**
-     * Whether a message goes to the dead-letter stream after a nack or an ack timeout with this
-     * number of attempts.
+     * Returns whether a message goes to the dead-letter stream after a nack or an ack timeout with
+     * this number of attempts.
      */
     boolean givesUpAfterFailure(int attempts) {
         return exhausted(attempts)

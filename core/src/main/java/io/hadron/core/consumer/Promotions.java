@@ -11,7 +11,7 @@ final class Promotions {
 
     private Promotions() {}
 
-    /** Whether the ranges have a message whose promotion may be uncommitted. */
+    /** Returns whether the ranges have a message whose promotion may be uncommitted. */
     static boolean anyUncommitted(GroupState group, GroupLeader leader, OffsetRanges ranges) {
         return !uncommitted(group, leader, ranges).isEmpty();
     }

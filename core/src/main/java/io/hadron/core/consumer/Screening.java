@@ -7,7 +7,7 @@ import java.util.List;
 final class Screening {
     private Screening() {}
 
-    /** Whether the driver must read the keys of a plan. */
+    /** Returns whether the driver must read the keys of a plan. */
     static boolean needsKeys(GroupState group, DeliveryPlan plan) {
         if (group.settings().byKey() == null) {
             return false;

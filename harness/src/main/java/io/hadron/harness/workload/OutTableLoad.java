@@ -190,7 +190,10 @@ public final class OutTableLoad implements AutoCloseable {
         return records;
     }
 
-    /** Whether the records are processed. The failing key counts only after {@link #recoverKey}. */
+    /**
+     * Returns whether the records are processed. The failing key counts only after {@link
+     * #recoverKey}.
+     */
     public boolean hasProcessed(List<Identified> records) {
         return records.stream()
                 .allMatch(record ->

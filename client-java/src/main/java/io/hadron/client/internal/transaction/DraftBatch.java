@@ -97,7 +97,7 @@ final class DraftBatch {
         return bytes;
     }
 
-    /** Whether an OutTable stream had the only record already. */
+    /** Returns whether an OutTable stream had the only record already. */
     boolean isDuplicate() {
         return duplicate;
     }

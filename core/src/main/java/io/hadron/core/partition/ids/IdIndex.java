@@ -29,7 +29,7 @@ public sealed interface IdIndex permits IntegerIds, TextIds {
     /** Returns the offset of the record with this id, or {@link #ABSENT}. */
     long find(RecordId id);
 
-    /** Whether an absent id may have been forgotten. A negative timestamp is unknown. */
+    /** Returns whether an absent id may have been forgotten. A negative timestamp is unknown. */
     boolean isTooOld(RecordId id, long timestampMs);
 
     /**
