@@ -209,7 +209,11 @@ class ThreeNodesTest {
         assertThat(run("1\n2\n3\n", "pub", "pairs", "-q").code()).isZero();
         awaitWell();
         ProcessHandle.of(node("3").path("pid").asLong()).orElseThrow().destroyForcibly();
-        await().atMost(Duration.ofSeconds(60)).until(() -> groups("unavailable") > 0);
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() ->
+                        assertThat(groups("unavailable"))
+                                .as(() -> json("cluster", "status") + " " + json("node", "list"))
+                                .isPositive());
         int lost = groups("unavailable");
 
         CliRun foretold = recover("--all-lost", "--leader", "1");
