@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,18 @@ public final class Event {
 
     /** Timestamp value that stands for the time of publishing. */
     public static final long NOW = -1;
+
+    /** The attributes of CloudEvents that have methods of their own, or none. */
+    static final Set<String> ATTRIBUTES =
+            Set.of(
+                    "specversion",
+                    "type",
+                    "id",
+                    "source",
+                    "subject",
+                    "time",
+                    "datacontenttype",
+                    "data");
 
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
@@ -195,6 +208,33 @@ public final class Event {
     public Event contentType(String value) {
         Attributes a = attributes("contentType");
         return with(new Attributes(a.type, a.id, a.source, a.subject, value));
+    }
+
+    /**
+     * Sets the CloudEvents time, at which the occurrence happened. It does not change the record's
+     * {@link #timestamp(long)}.
+     *
+     * @throws IllegalStateException if this is a plain record
+     */
+    public Event time(Instant value) {
+        attributes("time");
+        return replacingHeader("ce_time", value.toString());
+    }
+
+    /**
+     * Sets a CloudEvents extension attribute, or {@code dataschema}.
+     *
+     * @param name lower-case letters and digits
+     * @throws IllegalArgumentException if the name has other characters, or has its own method
+     * @throws IllegalStateException if this is a plain record
+     */
+    public Event extension(String name, String value) {
+        attributes("extension");
+        Checks.that(
+                name.matches("[a-z0-9]+"),
+                "the name of an extension has only lower-case letters and digits: " + name);
+        Checks.that(!ATTRIBUTES.contains(name), name + " is no extension");
+        return replacingHeader("ce_" + name, value);
     }
 
     /** Adds a header with UTF-8 text. */

@@ -138,6 +138,20 @@ public interface HadronClient extends AutoCloseable {
         throw new UnsupportedOperationException("this client has no transactions");
     }
 
+    /**
+     * Starts to build a worker, which handles one stage of a pipeline.
+     *
+     * @param pipeline {@code namespace/name}, or {@code name} in the namespace {@code default}
+     */
+    default StageBuilder stage(String pipeline, String stage) {
+        throw new UnsupportedOperationException("this client has no pipelines");
+    }
+
+    /** Returns the API of topics, whose messages are delivered at most once and never stored. */
+    default Topics topics() {
+        throw new UnsupportedOperationException("this client has no topics");
+    }
+
     /** Returns the administration API: schema, consumer groups and cluster state. */
     Admin admin();
 

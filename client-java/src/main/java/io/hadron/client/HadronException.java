@@ -56,6 +56,9 @@ public abstract sealed class HadronException extends RuntimeException {
                     UNKNOWN_OBJECT,
                     UNKNOWN_TRANSACTION,
                     NOT_DELAYED,
+                    UNKNOWN_PIPELINE,
+                    UNKNOWN_STAGE,
+                    UNKNOWN_INSTANCE,
                     GROUP_DELETED ->
                     new NotFound(fault, cause);
             case INVALID_DDL -> new InvalidDdl(fault, cause);
@@ -74,6 +77,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     TOO_MANY_CHANNELS,
                     TRANSACTION_ENDED,
                     TRANSACTION_TOO_LARGE,
+                    OUTPUTS_MISMATCH,
                     GROUP_FULL ->
                     new Invalid(fault, cause);
             case DATA_LOSS_NOT_ALLOWED,
@@ -85,6 +89,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     MESSAGE_LOCKED,
                     DUPLICATE_ID,
                     ID_IN_TRANSACTION,
+                    INSTANCE_STATE,
                     STALE_PRODUCER ->
                     new Conflict(fault, cause);
             case OFFSET_OUT_OF_RANGE -> new OutOfRange(fault, cause);
@@ -107,6 +112,8 @@ public abstract sealed class HadronException extends RuntimeException {
                     STORAGE_FULL,
                     PARTITIONS_CHANGED,
                     TOO_MANY_TRANSACTIONS,
+                    NO_RESPONDER,
+                    RESPONDER_LOST,
                     BACKPRESSURE ->
                     new Unavailable(fault, cause);
             case OK,
@@ -119,6 +126,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     OUT_OF_ORDER_SEQUENCE,
                     STORAGE_DAMAGED,
                     STORAGE_FAILED,
+                    RESPONDER_FAILED,
                     INTERNAL ->
                     new Defect(fault, cause);
         };

@@ -3,7 +3,12 @@ package io.hadron.client;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +100,56 @@ public interface Message {
     /** Returns the CloudEvents source; null = none. */
     default @Nullable String source() {
         return header("ce_source");
+    }
+
+    /** Returns the CloudEvents subject; null = none. */
+    default @Nullable String subject() {
+        return header("ce_subject");
+    }
+
+    /** Returns the media type of the value; null = none. */
+    default @Nullable String contentType() {
+        return header("content-type");
+    }
+
+    /**
+     * Returns the CloudEvents time, or the record's timestamp if the publisher has set none.
+     *
+     * @throws java.time.format.DateTimeParseException if the header {@code ce_time} is no time
+     */
+    default Instant time() {
+        String time = header("ce_time");
+        return time == null
+                ? Instant.ofEpochMilli(timestamp())
+                : OffsetDateTime.parse(time).toInstant();
+    }
+
+    /** Returns the CloudEvents extension attributes, and {@code dataschema}, by name. */
+    default Map<String, String> extensions() {
+        Map<String, String> extensions = new LinkedHashMap<>();
+        for (RecordHeader header : headers()) {
+            byte[] value = header.value();
+            if (value != null
+                    && header.key().startsWith("ce_")
+                    && !Event.ATTRIBUTES.contains(header.key().substring(3))) {
+                extensions.put(
+                        header.key().substring(3), new String(value, StandardCharsets.UTF_8));
+            }
+        }
+        return extensions;
+    }
+
+    /**
+     * Returns the result of a parser for the value as UTF-8 text.
+     *
+     * @throws IllegalArgumentException if the record has no value
+     */
+    default <T> T as(Function<String, T> parser) {
+        String text = valueText();
+        if (text == null) {
+            throw new IllegalArgumentException("the record has no value");
+        }
+        return parser.apply(text);
     }
 
     private static byte @Nullable [] copy(@Nullable ByteBuffer buffer) {

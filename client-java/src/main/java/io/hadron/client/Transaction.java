@@ -60,6 +60,16 @@ public interface Transaction extends AutoCloseable {
     void ack(DeliveryBatch batch);
 
     /**
+     * Adds a topic message, which this client publishes when it hears of the commit. A rollback
+     * sends none; a crash may lose it.
+     *
+     * @throws HadronException.Invalid if the topic's name is malformed, or the message is too large
+     */
+    default void notice(String topic, Event event) {
+        throw new UnsupportedOperationException("this client has no topics");
+    }
+
+    /**
      * Commits, and waits until a majority of replicas has the decision. If the answer is lost, the
      * client asks for the outcome.
      *

@@ -22,7 +22,7 @@ final class DdlLimits {
     static final int MAX_DEPTH = 16;
 
     /** Scalars, mappings and lists in one document. */
-    static final int MAX_PARTS = 2_000;
+    static final int MAX_PARTS = 20_000;
 
     /** Longest single text, in characters. */
     static final int MAX_SCALAR = 10_000;

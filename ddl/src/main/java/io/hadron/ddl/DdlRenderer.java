@@ -1,17 +1,23 @@
 package io.hadron.ddl;
 
+import io.hadron.core.model.Backoff;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +43,8 @@ public final class DdlRenderer {
     }
 
     /**
-     * Returns the object as nested maps of texts and numbers in document order, for conversion to
-     * JSON.
+     * Returns the object as nested maps and lists of texts and numbers in document order, for
+     * conversion to JSON.
      */
     public static Map<String, Object> map(SchemaObject object) {
         ObjectRef ref = object.ref();
@@ -57,6 +63,8 @@ public final class DdlRenderer {
             case NamespaceInfo namespace -> {}
             case StreamInfo stream -> document.put("spec", spec(stream.spec()));
             case GroupInfo group -> document.put("spec", spec(group.spec()));
+            case PipelineInfo pipeline ->
+                    document.put("spec", spec(pipeline.spec(), ref.namespaceName()));
         }
         return document;
     }
@@ -86,9 +94,7 @@ public final class DdlRenderer {
 
     private static Map<String, Object> spec(GroupSpec spec) {
         GroupSpec.DeliveryPolicy delivery = spec.delivery();
-        Map<String, Object> backoff = new LinkedHashMap<>();
-        backoff.put("from", DurationText.format(delivery.backoff().from()));
-        backoff.put("to", DurationText.format(delivery.backoff().to()));
+
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("stream", spec.stream().value());
         fields.put("ordering", spec.ordering().text());
@@ -97,13 +103,69 @@ public final class DdlRenderer {
         }
         fields.put("maxInFlight", delivery.maxInFlight());
         fields.put("maxDeliveries", delivery.maxDeliveries());
-        fields.put("backoff", backoff);
+        fields.put("backoff", backoff(delivery.backoff()));
         putIfSet(fields, "ackTimeout", text(delivery.ackTimeout()));
         fields.put("maxOutstanding", delivery.maxOutstanding());
         putIfSet(fields, "deadLetter", spec.deadLetter());
         fields.put("start", spec.start().toString());
         fields.put("openTransactions", spec.openTransactions().text());
         return fields;
+    }
+
+    private static Map<String, Object> backoff(Backoff backoff) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("from", DurationText.format(backoff.from()));
+        fields.put("to", DurationText.format(backoff.to()));
+        return fields;
+    }
+
+    private static Map<String, Object> spec(PipelineSpec spec, NamespaceName namespace) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("input", spec.input().value());
+        putIfAny(fields, "triggers", spec.triggers());
+        fields.put("maxParallel", spec.maxParallel());
+        fields.put("ordering", spec.ordering().text());
+        fields.put("start", spec.start().toString());
+        fields.put("history", spec.history());
+        putIfSet(fields, "deadLetter", spec.deadLetter());
+        fields.put("stages", spec.stages().stream().map(stage -> stage(stage, namespace)).toList());
+        return fields;
+    }
+
+    private static Map<String, Object> stage(StageSpec stage, NamespaceName namespace) {
+        Map<String, Object> retry = new LinkedHashMap<>();
+        retry.put("maxAttempts", stage.maxAttempts());
+        retry.put("backoff", backoff(stage.backoff()));
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", stage.name());
+        putIfAny(fields, "after", stage.after());
+        putIfAny(
+                fields,
+                "dependencies",
+                stage.dependencies().stream().map(String::valueOf).toList());
+        putIfAny(
+                fields,
+                "outputs",
+                stage.outputs().stream().map(output -> output(output, namespace)).toList());
+        fields.put("timeout", DurationText.format(stage.timeout()));
+        fields.put("retry", retry);
+        return fields;
+    }
+
+    private static Map<String, Object> output(StageSpec.Output output, NamespaceName own) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", output.name());
+        if (!output.stream().namespace().equals(own)) {
+            fields.put("namespace", output.stream().namespace().value());
+        }
+        fields.put("stream", output.stream().name().value());
+        return fields;
+    }
+
+    private static void putIfAny(Map<String, Object> fields, String name, List<?> items) {
+        if (!items.isEmpty()) {
+            fields.put(name, items);
+        }
     }
 
     private static @Nullable String text(@Nullable Duration duration) {
@@ -122,12 +184,25 @@ public final class DdlRenderer {
             if (value instanceof Map<?, ?> nested) {
                 out.append('\n');
                 write(out, nested, indent + "  ");
+            } else if (value instanceof List<?> items) {
+                out.append('\n');
+                items.forEach(item -> writeItem(out, item, indent + "  "));
             } else if (value instanceof Integer number) {
                 out.append(' ').append(number).append('\n');
             } else {
                 out.append(' ').append(scalar(String.valueOf(value))).append('\n');
             }
         });
+    }
+
+    private static void writeItem(StringBuilder out, Object item, String indent) {
+        if (item instanceof Map<?, ?> fields) {
+            int dash = out.length() + indent.length();
+            write(out, fields, indent + "  ");
+            out.setCharAt(dash, '-');
+        } else {
+            out.append(indent).append("- ").append(scalar(String.valueOf(item))).append('\n');
+        }
     }
 
     private static String scalar(String text) {

@@ -1,8 +1,10 @@
 package io.hadron.ddl;
 
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.planner.StageRules;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,5 +21,21 @@ public record DdlResult(
         documents = List.copyOf(documents);
         problems = List.copyOf(problems);
         broken = List.copyOf(broken);
+    }
+
+    /**
+     * Returns all problems that can be found without a cluster: those of the text, and those
+     * between the stages of a pipeline.
+     */
+    public List<Problem> lint() {
+        List<Problem> all = new ArrayList<>(problems);
+        all.addAll(StageRules.problems(documents));
+        all.sort(
+                Problem.inOrderOf(
+                        all.stream()
+                                .map(problem -> problem.place().file())
+                                .filter(file -> !file.isEmpty())
+                                .toList()));
+        return all;
     }
 }

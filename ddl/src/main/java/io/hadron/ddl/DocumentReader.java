@@ -195,7 +195,12 @@ final class DocumentReader {
                 yield GroupFields.read(spec)
                         .map(group -> new DesiredGroup(name, labels, group, origin));
             }
-            case PIPELINE, USER, TOKEN -> Optional.empty();
+            case PIPELINE ->
+                    PipelineFields.read(spec, ref.namespaceName())
+                            .map(pipeline ->
+                                    new DesiredObject.DesiredPipeline(
+                                            ref.qualified(), labels, pipeline, origin));
+            case USER, TOKEN -> Optional.empty();
         };
     }
 }

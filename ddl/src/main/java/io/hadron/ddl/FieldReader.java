@@ -7,14 +7,17 @@ import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -189,6 +192,81 @@ public final class FieldReader {
         reader.missing = missing;
         reader.followsFromOther = wrong.contains(name);
         return reader;
+    }
+
+    /**
+     * Reads the mappings of a list, and reports their unknown fields. Items with a problem are left
+     * out.
+     */
+    <T> List<T> mappings(String name, Function<FieldReader, Optional<T>> reader) {
+        List<T> values = new ArrayList<>();
+        eachItem(
+                name,
+                (itemPath, item) -> {
+                    if (item instanceof YamlNode.Mapping mapping) {
+                        FieldReader fields =
+                                new FieldReader(itemPath, mapping, item.place(), problems, places);
+                        reader.apply(fields).ifPresent(values::add);
+                        fields.finish();
+                    } else {
+                        problems.add(
+                                ProblemCode.INVALID_VALUE,
+                                item.place(),
+                                itemPath + ": must be a mapping, such as {name: ...}",
+                                "correct it");
+                    }
+                });
+        return values;
+    }
+
+    /**
+     * Reads a list of single values. The parser must throw IllegalArgumentException with a
+     * description of the error.
+     */
+    <T> List<T> values(String name, Function<String, T> parser) {
+        List<T> values = new ArrayList<>();
+        eachItem(
+                name,
+                (itemPath, item) -> {
+                    try {
+                        if (!(item instanceof YamlNode.Scalar scalar) || scalar.isNothing()) {
+                            throw new IllegalArgumentException("must be a single value");
+                        }
+                        values.add(parser.apply(scalar.text()));
+                    } catch (IllegalArgumentException e) {
+                        problems.add(
+                                ProblemCode.INVALID_VALUE,
+                                item.place(),
+                                itemPath + ": " + e.getMessage(),
+                                "correct it");
+                    }
+                });
+        return values;
+    }
+
+    /** Whether the field is a list without items. */
+    boolean isEmptyList(String name) {
+        YamlNode.Entry entry = fields.get(name);
+        return entry != null
+                && entry.value() instanceof YamlNode.Items items
+                && items.values().isEmpty();
+    }
+
+    private void eachItem(String name, BiConsumer<String, YamlNode> action) {
+        known.add(name);
+        YamlNode.Entry entry = fields.get(name);
+        if (entry == null) {
+            return;
+        }
+        if (!(entry.value() instanceof YamlNode.Items items)) {
+            problem(name, "must be a list, such as [a, b]");
+            return;
+        }
+        for (int i = 0; i < items.values().size(); i++) {
+            String itemPath = pathOf(name) + "[" + i + "]";
+            places.put(itemPath, items.values().get(i).place());
+            action.accept(itemPath, items.values().get(i));
+        }
     }
 
     /** Returns all fields as texts, for a mapping with arbitrary keys. */

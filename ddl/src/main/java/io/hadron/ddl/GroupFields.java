@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** Reads the spec of a Group. */
 final class GroupFields {
-    private static final Set<String> ORDERINGS =
+    static final Set<String> ORDERINGS =
             new LinkedHashSet<>(List.of(Ordering.NONE.text(), Ordering.KEY.text()));
     private static final Set<String> TRANSACTIONS =
             new LinkedHashSet<>(
@@ -104,7 +104,7 @@ final class GroupFields {
         return fits;
     }
 
-    private static Backoff backoff(FieldReader spec) {
+    static Backoff backoff(FieldReader spec) {
         FieldReader fields = spec.mapping("backoff");
         Optional<Duration> from = fields.duration("from");
         Optional<Duration> to = fields.duration("to");

@@ -81,6 +81,9 @@ class DdlRendererTest {
     private static DesiredObject desired(SchemaObject object) {
         Labels labels = object.meta().labels();
         return switch (object) {
+            case SchemaObject.PipelineInfo pipeline ->
+                    new DesiredObject.DesiredPipeline(
+                            pipeline.name(), object.meta().labels(), pipeline.spec(), Origin.NONE);
             case NamespaceInfo namespace ->
                     new DesiredNamespace(namespace.name(), labels, Origin.NONE);
             case StreamInfo stream ->

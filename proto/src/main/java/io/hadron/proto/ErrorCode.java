@@ -13,99 +13,84 @@ import org.jspecify.annotations.Nullable;
  * {@link #mayTakeEffect()} is the default for the code.
  */
 public enum ErrorCode {
-    OK(0, false, false, "The request succeeded.", ""),
+    OK(0, Kind.FINAL, "The request succeeded.", ""),
 
     // 1-99: protocol and connection
     INVALID_FRAME(
             1,
-            false,
-            false,
+            Kind.FINAL,
             "A frame violates the protocol.",
             "Use a current Hadron client, and check that no proxy changes the data on the"
                     + " connection."),
     UNSUPPORTED_VERSION(
             2,
-            false,
-            false,
+            Kind.FINAL,
             "Client and server have no protocol version in common.",
             "Upgrade the older of the two; the message names the versions of both."),
     FRAME_TOO_LARGE(
             3,
-            false,
-            false,
+            Kind.FINAL,
             "A frame is larger than the node's limit.",
             "Send smaller batches, or raise limits.maxFrame on every node."),
     NOT_HADRON(
             4,
-            false,
-            false,
+            Kind.FINAL,
             "The broker port received data in another protocol.",
             "For HTTP, use the admin port (7480 by default)."),
     UNKNOWN_METHOD(
             5,
-            false,
-            false,
+            Kind.FINAL,
             "The node does not know this kind of request.",
             "Upgrade the node, or use a client of its version."),
     INVALID_REQUEST(
             6,
-            false,
-            false,
+            Kind.FINAL,
             "A field of the request is missing or invalid.",
             "The message names the field."),
     CONNECTION_LOST(
             7,
-            true,
-            true,
+            Kind.PASSING_UNKNOWN,
             "The connection broke before the response arrived.",
             "Retry; idempotent producers never duplicate."),
     TIMEOUT(
             8,
-            true,
-            true,
+            Kind.PASSING_UNKNOWN,
             "The response did not arrive in time.",
             "Retry, or allow more time with --timeout."),
     OVERLOADED(
             9,
-            true,
-            false,
+            Kind.PASSING,
             "The node has too many requests queued.",
             "Retry with back-off; add partitions or nodes if this lasts."),
     SHUTTING_DOWN(
             10,
-            true,
-            false,
+            Kind.PASSING,
             "The node is stopping.",
             "Retry; clients find the new leader automatically."),
     NOT_READY(
             11,
-            true,
-            false,
+            Kind.PASSING,
             "The node is still opening its storage.",
             "Wait until /ready answers 200."),
     UNAUTHORIZED(
             12,
-            false,
-            false,
+            Kind.FINAL,
             "The node may not join: it was started with another secret, or the cluster has no"
                     + " secret.",
             "Start all nodes with the same cluster.secret."),
     CANCELLED(
             13,
-            false,
-            true,
+            Kind.FINAL_UNKNOWN,
             "The caller cancelled the request or closed the client.",
             "None needed."),
     TOO_MANY_CHANNELS(
             14,
-            false,
-            false,
+            Kind.FINAL,
             "The connection has too many open channels or requests.",
             "Open another connection, or close unused channels."),
     WRONG_CLUSTER(
             15,
-            false,
-            false,
+            Kind.FINAL,
             "The address now belongs to another cluster.",
             "Correct the addresses, or create a new client for the new cluster; it has no data that"
                     + " was published to the old one."),
@@ -113,322 +98,321 @@ public enum ErrorCode {
     // 100-199: names and schema
     UNKNOWN_STREAM(
             100,
-            false,
-            false,
+            Kind.FINAL,
             "The stream does not exist.",
             "Create it: hadron apply -f FILE, or hadron sub STREAM --create."),
     UNKNOWN_GROUP(
             101,
-            false,
-            false,
+            Kind.FINAL,
             "The consumer group does not exist on this stream.",
             "Create it: hadron apply -f FILE, or hadron sub STREAM --group G --create."),
     UNKNOWN_NAMESPACE(
             102,
-            false,
-            false,
+            Kind.FINAL,
             "The namespace does not exist.",
             "Create it with a document of kind Namespace."),
     UNKNOWN_PARTITION(
             103,
-            true,
-            false,
+            Kind.PASSING,
             "The partition does not exist, or its stream was deleted.",
             "None needed: clients refresh their metadata automatically."),
     UNKNOWN_OBJECT(
             104,
-            false,
-            false,
+            Kind.FINAL,
             "The object does not exist.",
             "List the existing objects: hadron get."),
     INVALID_NAME(
             105,
-            false,
-            false,
+            Kind.FINAL,
             "A name breaks the naming rules.",
             "Namespaces: 1-63 of a-z 0-9 -, no hyphen at an end. Others: 1-100 of a-z A-Z 0-9 - _"
                     + " ."),
     INVALID_DDL(
             106,
-            false,
-            false,
+            Kind.FINAL,
             "The documents contain errors.",
             "Fix the errors listed with file and line, then apply again. Nothing was changed."),
     DATA_LOSS_NOT_ALLOWED(
             107,
-            false,
-            false,
+            Kind.FINAL,
             "The change loses data, and the request does not allow that for the object.",
             "To allow it, add --allow-data-loss KIND/NAMESPACE/NAME."),
     REVISION_CONFLICT(
             108,
-            false,
-            false,
+            Kind.FINAL,
             "The object was changed in the meantime, or another branch manages it.",
             "Plan again from the current state; --take-over assigns the object to your branch."),
     NOT_AVAILABLE_YET(
             109,
-            false,
-            false,
+            Kind.FINAL,
             "This version does not support the feature yet.",
             "See the list of missing features in the README."),
     IN_USE(
             110,
-            false,
-            false,
+            Kind.FINAL,
             "Another object depends on this object.",
             "First delete or change the object that the message names."),
     LIMIT_EXCEEDED(
             111,
-            false,
-            false,
+            Kind.FINAL,
             "The request exceeds the allowed number of objects, partitions or members.",
             "The message names the limit and its setting."),
 
     // 200-299: replication and leadership
     NOT_LEADER(
             200,
-            true,
-            false,
+            Kind.PASSING,
             "Another node leads this partition.",
             "None needed: clients refresh their metadata automatically."),
     STALE_TERM(
             201,
-            true,
-            false,
+            Kind.PASSING,
             "The message is from an older term.",
             "None needed: clients refresh their metadata automatically."),
     UNAVAILABLE(
             202,
-            true,
-            false,
+            Kind.PASSING,
             "The partition has no leader that can serve at the moment.",
             "Retry; if this lasts, see hadron cluster status."),
     NOT_ENOUGH_REPLICAS(
             203,
-            true,
-            true,
+            Kind.PASSING_UNKNOWN,
             "Too few replicas confirmed the write in time for the requested acks level.",
             "Retry; check the nodes with hadron node list."),
     LEADER_CHANGED(
             204,
-            true,
-            true,
+            Kind.PASSING_UNKNOWN,
             "The leader changed after it had accepted the write.",
             "Retry; idempotent producers never duplicate."),
     CONTROLLER_UNAVAILABLE(
             205,
-            true,
-            true,
+            Kind.PASSING_UNKNOWN,
             "The cluster controller did not confirm the change in time.",
             "Retry with the same request id."),
 
     // 300-399: produce and storage
     RECORD_TOO_LARGE(
             300,
-            false,
-            false,
+            Kind.FINAL,
             "A record is larger than the stream's limit.",
             "Split the record, or raise the stream's maxRecordSize."),
     BATCH_TOO_LARGE(
             301,
-            false,
-            false,
+            Kind.FINAL,
             "A batch is larger than the node's limit.",
             "Lower the publisher's batchBytes, or raise limits.maxBatch."),
     CORRUPT_BATCH(
             302,
-            false,
-            false,
+            Kind.FINAL,
             "The checksum of a record batch does not match its data.",
             "Check memory and network of the producer, then send the records again from their"
                     + " source."),
     INVALID_BATCH(
             303,
-            false,
-            false,
+            Kind.FINAL,
             "A record batch has an invalid format.",
             "The message names the field; use a current client."),
     UNSUPPORTED_CODEC(
-            304, false, false, "The compression codec is not supported.", "Use none, lz4 or zstd."),
+            304, Kind.FINAL, "The compression codec is not supported.", "Use none, lz4 or zstd."),
     DECOMPRESSION_LIMIT(
             305,
-            false,
-            false,
+            Kind.FINAL,
             "A batch exceeds the size limit when it is decompressed.",
             "Send smaller batches."),
     OUT_OF_ORDER_SEQUENCE(
             306,
-            false,
-            false,
+            Kind.FINAL,
             "A batch arrived before an earlier batch of the same producer.",
             "None needed: clients send the batches again in order."),
     STALE_PRODUCER(
             307,
-            false,
-            false,
+            Kind.FINAL,
             "The producer id or epoch is no longer valid.",
             "Open a new publisher."),
     STORAGE_FULL(
             308,
-            true,
-            false,
+            Kind.PASSING,
             "The disk is above its high-water mark.",
             "Free space, shorten the retention, or add disk space; publishing then resumes"
                     + " automatically."),
     OFFSET_OUT_OF_RANGE(
             309,
-            false,
-            false,
+            Kind.FINAL,
             "The offset does not exist, or its record was already deleted.",
             "The message names the first offset that exists."),
     STORAGE_DAMAGED(
             310,
-            false,
-            false,
+            Kind.FINAL,
             "Stored data is damaged: its checksum does not match.",
             "With three replicas, the damaged copy is replaced automatically. Otherwise see \"A"
                     + " damaged store\" in the operations guide."),
     STORAGE_FAILED(
             311,
-            false,
-            true,
+            Kind.FINAL_UNKNOWN,
             "A write to the disk failed, and the node stops.",
             "See the node's log. The failed write may still take effect."),
     BACKPRESSURE(
             312,
-            true,
-            false,
+            Kind.PASSING,
             "Too many writes are waiting to become durable.",
             "Retry with back-off; clients do so automatically."),
     INVALID_TIMESTAMP(
             313,
-            false,
-            false,
+            Kind.FINAL,
             "The timestamp of a record is before 1990 or in the future. Usually its unit is not"
                     + " milliseconds, or a clock is wrong.",
             "Use milliseconds since 1970, and check the producer's clock."),
     PARTITIONS_CHANGED(
             314,
-            true,
-            false,
+            Kind.PASSING,
             "The number of partitions changed after the client had chosen the partition of the"
                     + " record.",
             "None needed: clients choose the partition again."),
     DUPLICATE_ID(
             315,
-            false,
-            false,
+            Kind.FINAL,
             "The OutTable stream has a record with this id, and the client cannot handle that.",
             "Use a newer client: it reports a duplicate in the receipt."),
     ID_TOO_OLD(
             316,
-            false,
-            false,
+            Kind.FINAL,
             "The id lies beyond the horizon of the OutTable stream, which may have stored it before.",
             "Check whether the record was published; if not, publish it with a new id and time."),
     ID_IN_TRANSACTION(
             317,
-            true,
-            false,
+            Kind.PASSING,
             "An open transaction holds a record with this id.",
             "Try again when the transaction has ended; hadron tx list shows it."),
     INVALID_ID(
             318,
-            false,
-            false,
+            Kind.FINAL,
             "The record lacks an id of the kind that the OutTable stream needs.",
             "Set it with Event.id, pub --id or --id-field, or the field id of a line of JSON."),
 
     // 400-499: consumer groups
     STALE_DELIVERY(
             400,
-            false,
-            false,
+            Kind.FINAL,
             "The message was taken back from the consumer before it was settled, because of a"
                     + " timeout, seek or restart.",
             "None needed: the message is delivered again."),
     UNKNOWN_CHANNEL(
-            401,
-            false,
-            false,
-            "The connection has no channel with this number.",
-            "Subscribe again."),
+            401, Kind.FINAL, "The connection has no channel with this number.", "Subscribe again."),
     GROUP_DELETED(
             402,
-            false,
-            false,
+            Kind.FINAL,
             "The consumer group was deleted.",
             "Create it again, or stop the consumer."),
     GROUP_FULL(
             403,
-            false,
-            false,
+            Kind.FINAL,
             "The consumer group has too many consumers on the partition.",
             "Close some consumers; a group may have 10,000 on one partition."),
     NOT_DELAYED(
             404,
-            false,
-            false,
+            Kind.FINAL,
             "The message is not delayed in this group, or no longer.",
             "hadron group delayed lists the delayed messages; hadron explain tells the state of any message."),
 
     // 500-599: transactions
     ROLLED_BACK(
             500,
-            true,
-            false,
+            Kind.PASSING,
             "The transaction was rolled back: none of its records or acks take effect.",
             "Run it again; inTransaction does so if the cause is temporary."),
     TRANSACTION_EXPIRED(
             501,
-            false,
-            false,
+            Kind.FINAL,
             "The transaction was open for longer than its time limit.",
             "Commit sooner, or begin it with a longer timeout, up to 15 minutes."),
     TRANSACTION_ABORTED(
             502,
-            false,
-            false,
+            Kind.FINAL,
             "An operator, a request for its outcome, or retention ended the open transaction.",
             "The message names the cause."),
     TRANSACTION_ENDED(
             503,
-            false,
-            false,
+            Kind.FINAL,
             "The transaction has already ended, or its commit has begun.",
             "Begin a new transaction; hadron tx outcome ID tells the outcome of this one."),
     TRANSACTION_TOO_LARGE(
             504,
-            false,
-            false,
+            Kind.FINAL,
             "The transaction exceeds a limit on its records, bytes, statements or partitions.",
             "Split the work into several transactions."),
     TOO_MANY_TRANSACTIONS(
             505,
-            true,
-            false,
+            Kind.PASSING,
             "The client or the controller has too many unfinished transactions.",
             "Commit or close transactions; hadron tx list shows them."),
     UNKNOWN_TRANSACTION(
             506,
-            false,
-            false,
+            Kind.FINAL,
             "The cluster has never given out this transaction id.",
             "Check the id and the cluster."),
     MESSAGE_LOCKED(
             507,
-            true,
-            false,
+            Kind.PASSING,
             "The ack of the message is part of a transaction whose end the group has not seen yet.",
             "None needed: clients try again."),
 
+    // 600-699: pipelines and topics
+    UNKNOWN_PIPELINE(
+            600,
+            Kind.FINAL,
+            "The pipeline does not exist.",
+            "Apply a document of kind Pipeline; hadron pipeline list shows the pipelines."),
+    UNKNOWN_STAGE(
+            601,
+            Kind.FINAL,
+            "The pipeline has no such stage.",
+            "hadron pipeline list shows the stages."),
+    UNKNOWN_INSTANCE(
+            602,
+            Kind.FINAL,
+            "The pipeline has no such instance: the event has not started one, or it has left the history.",
+            "hadron pipeline instances lists the instances."),
+    OUTPUTS_MISMATCH(
+            603,
+            Kind.FINAL,
+            "A stage returned other outputs than it declares. The attempt has failed.",
+            "Return each declared output once."),
+    INSTANCE_STATE(
+            604,
+            Kind.FINAL,
+            "The state of the instance does not allow the change.",
+            "hadron pipeline show tells its state."),
+    NO_RESPONDER(
+            610,
+            Kind.FINAL,
+            "No client answers requests on the topic.",
+            "Start a responder, or check the topic's name."),
+    RESPONDER_LOST(
+            611,
+            Kind.FINAL_UNKNOWN,
+            "The responder got the request, but went away before it replied.",
+            "Ask again if the request is safe to repeat."),
+    RESPONDER_FAILED(
+            612,
+            Kind.FINAL_UNKNOWN,
+            "The responder's handler failed on the request.",
+            "The message names the cause; see the responder's log."),
+
     INTERNAL(
             900,
-            false,
-            true,
+            Kind.FINAL_UNKNOWN,
             "An internal error: Hadron has a defect.",
             "Report it, with the message.");
+
+    /**
+     * A passing failure may be retried. After an unknown one, the request may still take effect.
+     */
+    private enum Kind {
+        FINAL,
+        PASSING,
+        FINAL_UNKNOWN,
+        PASSING_UNKNOWN
+    }
 
     private static final Map<Integer, ErrorCode> BY_NUMBER = new HashMap<>();
 
@@ -446,10 +430,10 @@ public enum ErrorCode {
     private final String meaning;
     private final String advice;
 
-    ErrorCode(int number, boolean retryable, boolean mayTakeEffect, String meaning, String advice) {
+    ErrorCode(int number, Kind kind, String meaning, String advice) {
         this.number = number;
-        this.retryable = retryable;
-        this.mayTakeEffect = mayTakeEffect;
+        this.retryable = kind == Kind.PASSING || kind == Kind.PASSING_UNKNOWN;
+        this.mayTakeEffect = kind == Kind.FINAL_UNKNOWN || kind == Kind.PASSING_UNKNOWN;
         this.meaning = meaning;
         this.advice = advice;
     }

@@ -31,6 +31,11 @@ public interface Admin {
      */
     ChangeResult apply(ChangeSet changes);
 
+    /** Returns the API for pipelines and their instances. */
+    default PipelineAdmin pipelines() {
+        throw new UnsupportedOperationException("this client has no pipelines");
+    }
+
     /** As {@link #createStream(String, StreamOptions)}, with the default settings. */
     default boolean createStream(String stream) {
         return createStream(stream, StreamOptions.defaults());

@@ -3,7 +3,7 @@ package io.hadron.client.admin;
 /**
  * The name of a schema object.
  *
- * @param kind Namespace, Stream or Group
+ * @param kind Namespace, Stream, Group or Pipeline
  * @param namespace empty for namespaces themselves
  * @param name name of the object
  */

@@ -8,7 +8,9 @@ import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.ReaderBuilder;
+import io.hadron.client.StageBuilder;
 import io.hadron.client.SubscriptionBuilder;
+import io.hadron.client.Topics;
 import io.hadron.client.Transaction;
 import io.hadron.client.TransactionBlock;
 import io.hadron.client.TransactionOutcome;
@@ -22,9 +24,11 @@ import io.hadron.client.internal.consume.SubscriptionRequest;
 import io.hadron.client.internal.net.Connector;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Transport;
+import io.hadron.client.internal.pipeline.StageRequest;
 import io.hadron.client.internal.publish.LazyPublisher;
 import io.hadron.client.internal.publish.PublisherOpening;
 import io.hadron.client.internal.publish.StreamPublisher;
+import io.hadron.client.internal.topic.TopicCalls;
 import io.hadron.client.internal.transaction.TransactionQueries;
 import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.ErrorCode;
@@ -56,12 +60,14 @@ public final class ClientRuntime implements HadronClient {
 
     private final AtomicInteger nextLane = new AtomicInteger();
     private final Set<AutoCloseable> open = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final TopicCalls topics;
     private volatile boolean closed;
 
     private ClientRuntime(EventLoopGroup loops, List<Lane> lanes) {
         this.loops = loops;
         this.lanes = lanes;
-        this.transactions = lanes.stream().map(Transactions::new).toList();
+        this.topics = new TopicCalls(lanes.get(0), this::register);
+        this.transactions = lanes.stream().map(lane -> new Transactions(lane, topics)).toList();
     }
 
     public static HadronClient connect(ClientOptions options) {
@@ -132,6 +138,17 @@ public final class ClientRuntime implements HadronClient {
     @Override
     public ReaderBuilder reader(String stream) {
         return new ReadRequest(lane(), StreamName.parse(stream), this::register);
+    }
+
+    @Override
+    public StageBuilder stage(String pipeline, String stage) {
+        return new StageRequest(
+                lane(), StreamName.parse(pipeline), stage, this::topics, this::register);
+    }
+
+    @Override
+    public Topics topics() {
+        return topics;
     }
 
     @Override
@@ -206,6 +223,11 @@ public final class ClientRuntime implements HadronClient {
             } catch (Exception e) {
                 throw new IllegalStateException("failed to close " + part, e);
             }
+        }
+        try {
+            topics.close();
+        } catch (HadronException e) {
+            LOG.warn("failed to send the last topic messages", e);
         }
         List<CompletableFuture<Void>> closing = new ArrayList<>();
         for (Transactions each : transactions) {

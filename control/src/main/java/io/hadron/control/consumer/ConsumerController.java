@@ -3,6 +3,8 @@ package io.hadron.control.consumer;
 import io.hadron.control.log.LogListener;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.pipeline.PipelineServices;
+import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.shard.Shard;
@@ -12,6 +14,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerMachine;
+import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.replication.StopReason;
@@ -45,6 +48,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
     private final ChannelTable channels;
     private final DeliveryPump pump;
     private final GroupParticipant participant;
+    private final PipelineServices pipelineServices;
+
+    /** Exists while this replica leads a partition that has had a pipeline. */
+    private @Nullable PipelineTerm pipelines;
+
     private boolean leadQueued;
     private boolean logServes;
     private long seenEnd = -1;
@@ -94,7 +102,22 @@ public final class ConsumerController implements LogListener, PartitionListener 
                         this::deserted);
         this.pump = new DeliveryPump(leader, partition, channels, services.memory(), directory);
         this.participant = new GroupParticipant(log, leader, partition);
+        this.pipelineServices =
+                new PipelineServices(
+                        directory::publish,
+                        services.logs().reader(),
+                        services.memory(),
+                        services.traffic(),
+                        services.clock());
+        journal.beforeSnapshot(this::appendAll);
         partition.attach(this);
+    }
+
+    private void appendAll() {
+        leader.appendAll();
+        if (pipelines != null) {
+            pipelines.appendAll();
+        }
     }
 
     private void deserted(ObjectId group) {
@@ -163,6 +186,9 @@ public final class ConsumerController implements LogListener, PartitionListener 
             leader.step(new ConsumerInput.LogAdvanced(committedEnd));
         }
         leader.queueFlush();
+        if (pipelines != null) {
+            pipelines.queueFlush();
+        }
     }
 
     private void resume() {
@@ -225,7 +251,9 @@ public final class ConsumerController implements LogListener, PartitionListener 
         seenLowMark = partition.log().lowMark();
         if (leader.lead(seenLowMark, seenEnd)) {
             configure();
-            resume();
+            if (leader.isLeading()) {
+                resume();
+            }
         }
     }
 
@@ -237,7 +265,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
     }
 
     /**
-     * Brings the machine's groups in line with the schema. Called on every schema change of this
+     * Brings groups and pipelines in line with the schema. Called on every schema change of this
      * stream.
      */
     public void configure() {
@@ -260,6 +288,22 @@ public final class ConsumerController implements LogListener, PartitionListener 
                         leader.step(input);
                     }
                 });
+        configurePipelines();
+    }
+
+    private void configurePipelines() {
+        if (pipelines == null && leader.isLeading() && PipelineTerm.isNeeded(journal, partition)) {
+            try {
+                pipelines = new PipelineTerm(journal, partition, pipelineServices, leader::tripped);
+            } catch (InvariantViolation e) {
+                // Possible after a forced recovery from a replica that lacked committed records.
+                givenUp.because(StopReason.LOG_LOST, e);
+                endServing(StopReason.LOG_LOST);
+            }
+        }
+        if (pipelines != null) {
+            pipelines.configure();
+        }
     }
 
     @Override
@@ -269,6 +313,9 @@ public final class ConsumerController implements LogListener, PartitionListener 
     public void committed(long end) {
         journal.committed(end);
         leader.committed(end);
+        if (pipelines != null) {
+            pipelines.committed(end);
+        }
     }
 
     @Override
@@ -305,14 +352,20 @@ public final class ConsumerController implements LogListener, PartitionListener 
         deadLetters.stop();
         oldestWritten.clear();
         pump.clear();
-        channels.failAll(
+        Failure failure =
                 reason == StopReason.SHUTDOWN
                         ? Failures.of(
                                 ErrorCode.SHUTTING_DOWN,
                                 partition.place() + ": this node is going down")
                         : hints.notLeader(
                                 partition.log().group(),
-                                partition.place() + ": this node no longer leads it"));
+                                partition.place() + ": this node no longer leads it");
+        channels.failAll(failure);
+        PipelineTerm ended = pipelines;
+        pipelines = null;
+        if (ended != null) {
+            ended.end(failure);
+        }
     }
 
     /** Stops for good, as the partition is deleted or the node stops. */
@@ -336,6 +389,14 @@ public final class ConsumerController implements LogListener, PartitionListener 
     /** Why a request cannot be served now, and where to go. Nothing was done. Any thread. */
     public Failure notLeading() {
         return leader.notLeading();
+    }
+
+    /**
+     * The leader of the pipelines; null unless this replica leads and the partition has had a
+     * pipeline.
+     */
+    public @Nullable PipelineTerm pipelines() {
+        return pipelines;
     }
 
     public ChannelTable channels() {

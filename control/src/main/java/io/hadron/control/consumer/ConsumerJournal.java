@@ -4,12 +4,15 @@ import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.pipeline.PipelineLog;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.MalformedConsumerDataException;
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.BatchBuilder;
 import java.nio.ByteBuffer;
@@ -17,14 +20,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer machine and its log. A follower's machine replays committed records, so it is ready to
- * lead. A leader's machine runs ahead of its log, so it is rebuilt from disk when the term ends.
+ * The machines of the consumer groups and pipelines of a partition, and their log. A follower's
+ * machine replays committed records, so it is ready to lead. A leader's machine runs ahead of its
+ * log, so it is rebuilt from disk when the term ends.
  *
  * <p>Every replica takes its own snapshots, and drops its own log before them.
  *
  * <p>Shard thread only.
  */
-final class ConsumerJournal {
+final class ConsumerJournal implements PipelineLog {
     /**
      * Delay after a term. No client needs the machine then, so many groups can take turns with the
      * disk.
@@ -41,7 +45,8 @@ final class ConsumerJournal {
     private final ConsumerSnapshots snapshots;
     private final OnLost onLost;
     private final FreshRecords fresh = new FreshRecords();
-    private ConsumerMachine machine;
+    private ConsumerSnapshots.Machines machines;
+    private Runnable beforeSnapshot = () -> {};
 
     /** The machine has replayed all records below this offset. Not maintained while it leads. */
     private long applied;
@@ -70,7 +75,7 @@ final class ConsumerJournal {
         this.reader = reader;
         this.onLost = onLost;
         this.snapshots = new ConsumerSnapshots(log, shard);
-        this.machine = ConsumerMachine.create();
+        this.machines = ConsumerSnapshots.Machines.create();
         try {
             rebuild(StoredState.onDisk(shard.store(), log.group()));
         } catch (MalformedConsumerDataException e) {
@@ -78,12 +83,26 @@ final class ConsumerJournal {
         }
     }
 
-    ReplicaLog log() {
+    @Override
+    public ReplicaLog log() {
         return log;
     }
 
     ConsumerMachine machine() {
-        return machine;
+        return machines.groups();
+    }
+
+    @Override
+    public PipelineMachine pipelines() {
+        return machines.pipelines();
+    }
+
+    /**
+     * Sets the action that appends the unwritten entries of both machines, which a leader's
+     * snapshot would otherwise be ahead of.
+     */
+    void beforeSnapshot(Runnable writeAll) {
+        beforeSnapshot = writeAll;
     }
 
     // ------------------------------------------------------------------ following
@@ -127,7 +146,7 @@ final class ConsumerJournal {
 
     private void rebuild(StoredState state) {
         stale = false;
-        machine = snapshots.load(state);
+        machines = snapshots.load(state);
         applied = snapshots.end();
     }
 
@@ -158,8 +177,8 @@ final class ConsumerJournal {
     private void follow(long end) {
         if (!leading && !closed && !stale && !damaged && !lost) {
             boolean _ = catchUp(end);
-            if (!lost && machine.snapshotDue(log.sizes().snapshotBytes())) {
-                snapshots.take(machine, applied);
+            if (!lost && snapshots.isDue(machines)) {
+                snapshots.take(machines, applied);
                 snapshots.committed(applied);
             }
         }
@@ -187,7 +206,7 @@ final class ConsumerJournal {
     /** False if the batch contradicts the machine's state. */
     private boolean replay(StoredBatch batch) {
         try {
-            RecordReader.replay(batch, machine);
+            RecordReader.replay(batch, machines);
         } catch (RuntimeException e) { // bad records must stop this machine only, not the shard
             lose(StopReason.CONTRADICTED, e);
             return false;
@@ -249,6 +268,15 @@ final class ConsumerJournal {
         if (lost || !catchUp(log.endOffset())) {
             return false;
         }
+        if (applied > log.endOffset()) {
+            // A forced recovery has chosen a copy that got the snapshot, but not all records before
+            // it.
+            lose(
+                    StopReason.LOG_LOST,
+                    new InvariantViolation(
+                            "the snapshot ends at " + applied + ", the log at " + log.endOffset()));
+            return false;
+        }
         fresh.clear();
         leading = true;
         return true;
@@ -289,15 +317,24 @@ final class ConsumerJournal {
                 });
     }
 
+    /** Appends a record of consumer groups. */
     void append(byte[] record, long timestampMs) {
+        machines.pipelines().passed(record.length);
+        appendRecord(record, timestampMs);
+    }
+
+    @Override
+    public void appendRecord(byte[] record, long timestampMs) {
         ByteBuffer batch = BatchBuilder.single(timestampMs, null, record, List.of());
         log.append(new HeapPayload(batch), 1, () -> {});
     }
 
     /** Takes a leader's snapshot. It is stored once all records appended so far are committed. */
-    void takeSnapshotIfDue() {
-        if (machine.snapshotDue(log.sizes().snapshotBytes())) {
-            snapshots.take(machine, log.endOffset());
+    @Override
+    public void takeSnapshotIfDue() {
+        if (snapshots.isDue(machines)) {
+            beforeSnapshot.run();
+            snapshots.take(machines, log.endOffset());
         }
     }
 

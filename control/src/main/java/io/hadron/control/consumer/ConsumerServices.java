@@ -4,6 +4,7 @@ import io.hadron.control.log.LogServices;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.ReadMemory;
 import java.time.InstantSource;
 
 /**

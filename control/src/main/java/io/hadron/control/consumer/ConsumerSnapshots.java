@@ -5,6 +5,7 @@ import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.Shard;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.storage.StoreOp;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -21,21 +22,35 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerSnapshots {
     /**
      * State keys: "ca" = applied end and number of chunks, "cs" + number = a chunk of the snapshot.
+     * With pipelines, "ca" also holds the number of their chunks, "cp" + number.
      */
     private static final byte[] APPLIED = "ca".getBytes(StandardCharsets.US_ASCII);
 
+    private static final byte GROUPS = 's';
+    private static final byte PIPELINES = 'p';
     private static final int APPLIED_BYTES = 12;
     private static final int CHUNK_BYTES = 4 << 20;
 
     private final ReplicaLog log;
     private final Shard shard;
     private int chunksOnDisk;
+    private int pipelineChunksOnDisk;
+    private long bytes;
     private long end;
     private byte @Nullable [] taken;
+    private byte[] takenPipelines = new byte[0];
+    private long takenNeededFrom;
     private long takenEnd;
 
     /** Snapshots that the disk does not hold yet. */
     private int unwritten;
+
+    /** The machines that share the log. */
+    record Machines(ConsumerMachine groups, PipelineMachine pipelines) {
+        static Machines create() {
+            return new Machines(ConsumerMachine.create(), PipelineMachine.create());
+        }
+    }
 
     ConsumerSnapshots(ReplicaLog log, Shard shard) {
         this.log = log;
@@ -51,11 +66,11 @@ final class ConsumerSnapshots {
     }
 
     /**
-     * The machine as of a stored snapshot.
+     * The machines as of a stored snapshot.
      *
      * @throws MalformedConsumerDataException if the snapshot is damaged
      */
-    ConsumerMachine load(StoredState state) {
+    Machines load(StoredState state) {
         forget();
         byte[] applied = state.get(APPLIED);
         if (applied == null) {
@@ -64,8 +79,10 @@ final class ConsumerSnapshots {
                         "the log begins at " + log.lowMark() + ", but there is no snapshot");
             }
             chunksOnDisk = 0;
+            pipelineChunksOnDisk = 0;
+            bytes = 0;
             end = 0;
-            return ConsumerMachine.create();
+            return Machines.create();
         }
         if (applied.length < APPLIED_BYTES) {
             throw new MalformedConsumerDataException("the head of the snapshot is too short");
@@ -73,16 +90,37 @@ final class ConsumerSnapshots {
         ByteBuffer header = ByteBuffer.wrap(applied);
         end = header.getLong();
         chunksOnDisk = header.getInt();
+        pipelineChunksOnDisk = header.remaining() >= Integer.BYTES ? header.getInt() : 0;
+        ByteBuffer groups = read(state, GROUPS, chunksOnDisk);
+        ByteBuffer pipelines = read(state, PIPELINES, pipelineChunksOnDisk);
+        bytes = (long) groups.remaining() + pipelines.remaining();
+        return new Machines(
+                ConsumerMachine.restore(groups),
+                pipelineChunksOnDisk == 0
+                        ? PipelineMachine.create()
+                        : PipelineMachine.restore(pipelines));
+    }
+
+    private static ByteBuffer read(StoredState state, byte part, int chunks) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (int i = 0; i < chunksOnDisk; i++) {
-            byte[] chunk = state.get(chunkKey(i));
+        for (int i = 0; i < chunks; i++) {
+            byte[] chunk = state.get(chunkKey(part, i));
             if (chunk == null) {
                 throw new MalformedConsumerDataException(
                         "chunk " + i + " of the snapshot is missing");
             }
             bytes.writeBytes(chunk);
         }
-        return ConsumerMachine.restore(ByteBuffer.wrap(bytes.toByteArray()));
+        return ByteBuffer.wrap(bytes.toByteArray());
+    }
+
+    /** Whether the log since the last snapshot takes long enough to replay for a new one. */
+    boolean isDue(Machines machines) {
+        long least = log.sizes().snapshotBytes();
+        return machines.pipelines.isUsed()
+                ? machines.groups.bytesSinceSnapshot() + machines.pipelines.weightSinceSnapshot()
+                        > Math.max(least, 2 * bytes)
+                : machines.groups.snapshotDue(least);
     }
 
     /** The end of the loaded snapshot. */
@@ -91,12 +129,16 @@ final class ConsumerSnapshots {
     }
 
     /**
-     * Keeps the machine's present state, to be stored once the log is committed up to the given
+     * Keeps the machines' present state, to be stored once the log is committed up to the given
      * end.
      */
-    void take(ConsumerMachine machine, long atEnd) {
+    void take(Machines machines, long atEnd) {
         if (taken == null) {
-            taken = machine.snapshot();
+            taken = machines.groups.snapshot();
+            takenPipelines =
+                    machines.pipelines.isUsed() ? machines.pipelines.snapshot() : new byte[0];
+            takenNeededFrom = machines.pipelines.neededFrom();
+            bytes = (long) taken.length + takenPipelines.length;
             takenEnd = atEnd;
         }
     }
@@ -106,29 +148,45 @@ final class ConsumerSnapshots {
         taken = null;
     }
 
-    /** Stores the kept snapshot if its records are committed, and drops the log before it. */
+    /**
+     * Stores the kept snapshot if its records are committed, and drops the log before it, except
+     * the records whose payloads pipelines need.
+     */
     void committed(long committedEnd) {
         byte[] state = taken;
         if (state == null || committedEnd < takenEnd) {
             return;
         }
         taken = null;
+        chunksOnDisk = write(GROUPS, state, chunksOnDisk);
+        pipelineChunksOnDisk = write(PIPELINES, takenPipelines, pipelineChunksOnDisk);
+        takenPipelines = new byte[0];
+        ByteBuffer head =
+                ByteBuffer.allocate(APPLIED_BYTES + Integer.BYTES)
+                        .putLong(takenEnd)
+                        .putInt(chunksOnDisk)
+                        .putInt(pipelineChunksOnDisk);
+        byte[] applied =
+                Arrays.copyOf(
+                        head.array(), pipelineChunksOnDisk == 0 ? APPLIED_BYTES : head.capacity());
+        unwritten++;
+        shard.write(new StoreOp.PutState(log.group(), APPLIED, applied), () -> unwritten--);
+        log.trim(Math.min(takenEnd, takenNeededFrom));
+    }
+
+    /** Replaces the chunks of one part. Returns their new number. */
+    private int write(byte part, byte[] state, int onDisk) {
         int chunks = (state.length + CHUNK_BYTES - 1) / CHUNK_BYTES;
         for (int i = 0; i < chunks; i++) {
             int from = i * CHUNK_BYTES;
             byte[] chunk =
                     Arrays.copyOfRange(state, from, Math.min(state.length, from + CHUNK_BYTES));
-            shard.write(new StoreOp.PutState(log.group(), chunkKey(i), chunk));
+            shard.write(new StoreOp.PutState(log.group(), chunkKey(part, i), chunk));
         }
-        for (int i = chunks; i < chunksOnDisk; i++) {
-            shard.write(new StoreOp.DeleteState(log.group(), chunkKey(i)));
+        for (int i = chunks; i < onDisk; i++) {
+            shard.write(new StoreOp.DeleteState(log.group(), chunkKey(part, i)));
         }
-        chunksOnDisk = chunks;
-        byte[] applied =
-                ByteBuffer.allocate(APPLIED_BYTES).putLong(takenEnd).putInt(chunks).array();
-        unwritten++;
-        shard.write(new StoreOp.PutState(log.group(), APPLIED, applied), () -> unwritten--);
-        log.trim(takenEnd);
+        return chunks;
     }
 
     /** Whether the newest snapshot can be loaded from disk. */
@@ -136,7 +194,7 @@ final class ConsumerSnapshots {
         return unwritten == 0;
     }
 
-    private static byte[] chunkKey(int index) {
-        return ByteBuffer.allocate(6).put((byte) 'c').put((byte) 's').putInt(index).array();
+    private static byte[] chunkKey(byte part, int index) {
+        return ByteBuffer.allocate(6).put((byte) 'c').put(part).putInt(index).array();
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
+import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;

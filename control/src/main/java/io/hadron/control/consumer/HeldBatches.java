@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.StoredBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

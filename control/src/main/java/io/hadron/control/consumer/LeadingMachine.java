@@ -2,6 +2,8 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
+import io.hadron.control.shard.MachineDeadline;
+import io.hadron.control.shard.PendingEffects;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.StreamController;
@@ -140,7 +142,7 @@ final class LeadingMachine {
      * The machine has failed and the input had no effect: this node stops serving the groups. The
      * input is not repeated here, as it may have caused the failure.
      */
-    private void tripped(RuntimeException defect) {
+    void tripped(RuntimeException defect) {
         leading = false;
         givenUp.because(StopReason.DEFECT, defect);
         // Not at once: effects of an earlier input may be half performed.
@@ -352,6 +354,11 @@ final class LeadingMachine {
         }
         boolean _ = pending.committed(log.committedEnd());
         deadline.set(journal.machine().nextDeadlineMs());
+    }
+
+    /** Appends the entries that were held back. */
+    void appendAll() {
+        entries.appendAll();
     }
 
     private void due() {

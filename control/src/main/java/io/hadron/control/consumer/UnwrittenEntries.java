@@ -64,10 +64,17 @@ final class UnwrittenEntries {
             timer.cancel();
             timer = null;
         }
-        record(List.copyOf(entries));
-        entries.clear();
+        appendAll();
         journal.takeSnapshotIfDue();
         return true;
+    }
+
+    /** Appends the entries at once. Their effects are gated by the next {@link #write}. */
+    void appendAll() {
+        if (!entries.isEmpty()) {
+            record(List.copyOf(entries));
+            entries.clear();
+        }
     }
 
     private void heldLongEnough() {

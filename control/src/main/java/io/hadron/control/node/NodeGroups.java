@@ -2,7 +2,6 @@ package io.hadron.control.node;
 
 import io.hadron.control.consumer.ConsumerServices;
 import io.hadron.control.consumer.GroupDirectory;
-import io.hadron.control.consumer.ReadMemory;
 import io.hadron.control.log.ArrivalRoom;
 import io.hadron.control.log.DiskReads;
 import io.hadron.control.log.LogHost;
@@ -11,6 +10,7 @@ import io.hadron.control.log.LogServices;
 import io.hadron.control.log.PeerPort;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.EarlyRoom;
 import io.hadron.control.stream.StreamClock;

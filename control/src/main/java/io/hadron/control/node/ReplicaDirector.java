@@ -152,6 +152,8 @@ public final class ReplicaDirector implements ControllerListener {
                         regrouped.add(created.group().streamId());
                 case MetadataEvent.GroupChanged changed ->
                         regrouped.add(changed.group().streamId());
+                case MetadataEvent.PipelineChanged changed ->
+                        regrouped.add(changed.pipeline().streamId());
                 case MetadataEvent.GroupDeleted deleted -> {
                     regrouped.add(deleted.group().streamId());
                     purge(deleted.tombstone());

@@ -60,4 +60,7 @@ public interface TrafficObserver {
     default void transactionCommitted(long records, long bytes, long acks, long nanos) {}
 
     default void transactionRolledBack() {}
+
+    /** A worker has reported the end of an attempt at a stage, which took this long. */
+    default void stageEnded(String pipeline, String stage, boolean done, long millis) {}
 }

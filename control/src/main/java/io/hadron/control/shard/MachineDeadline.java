@@ -1,26 +1,24 @@
-package io.hadron.control.consumer;
+package io.hadron.control.shard;
 
-import io.hadron.control.shard.Shard;
-import io.hadron.control.shard.ShardTimer;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/** The timer for the next deadline of a consumer machine. Shard thread only. */
-final class MachineDeadline {
+/** The timer for the next deadline of a state machine. Shard thread only. */
+public final class MachineDeadline {
     private final Shard shard;
     private final InstantSource clock;
     private final Runnable onDue;
     private @Nullable ShardTimer timer;
     private long dueMs = Long.MAX_VALUE;
 
-    MachineDeadline(Shard shard, InstantSource clock, Runnable onDue) {
+    public MachineDeadline(Shard shard, InstantSource clock, Runnable onDue) {
         this.shard = shard;
         this.clock = clock;
         this.onDue = onDue;
     }
 
     /** Moves the deadline; Long.MAX_VALUE for none. */
-    void set(long newDueMs) {
+    public void set(long newDueMs) {
         if (newDueMs == dueMs) {
             return;
         }

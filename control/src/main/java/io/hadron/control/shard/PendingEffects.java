@@ -1,4 +1,4 @@
-package io.hadron.control.consumer;
+package io.hadron.control.shard;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,7 +9,7 @@ import java.util.List;
  * Actions that wait for the commit of the entries decided with them: persist, then send. Shard
  * thread only.
  */
-final class PendingEffects {
+public final class PendingEffects {
     private record Effect(Runnable perform, Runnable drop) {}
 
     private record Gate(long end, List<Effect> effects) {}
@@ -22,14 +22,14 @@ final class PendingEffects {
      *
      * @param drop runs instead if the term ends first
      */
-    void add(Runnable perform, Runnable drop) {
+    public void add(Runnable perform, Runnable drop) {
         undated.add(new Effect(perform, drop));
     }
 
     /**
      * Makes all actions added since the last call wait for the commit of the log up to this end.
      */
-    void gate(long end) {
+    public void gate(long end) {
         if (!undated.isEmpty()) {
             gates.add(new Gate(end, undated));
             undated = new ArrayList<>();
@@ -37,7 +37,7 @@ final class PendingEffects {
     }
 
     /** Runs the actions whose entries are committed. False if there were none. */
-    boolean committed(long end) {
+    public boolean committed(long end) {
         boolean any = false;
         Gate gate;
         while ((gate = gates.peek()) != null && gate.end <= end) {
@@ -49,7 +49,7 @@ final class PendingEffects {
     }
 
     /** Ends the term: drops all actions. */
-    void clear() {
+    public void clear() {
         gate(Long.MAX_VALUE);
         gates.forEach(gate -> gate.effects.forEach(effect -> effect.drop.run()));
         gates.clear();

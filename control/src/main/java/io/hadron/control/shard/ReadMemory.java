@@ -1,4 +1,4 @@
-package io.hadron.control.consumer;
+package io.hadron.control.shard;
 
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,7 +15,7 @@ public final class ReadMemory {
     }
 
     /** Reserves bytes if the limit allows. */
-    boolean tryTake(long bytes) {
+    public boolean tryTake(long bytes) {
         if (used.addAndGet(bytes) <= limit) {
             return true;
         }
@@ -23,7 +23,7 @@ public final class ReadMemory {
         return false;
     }
 
-    void giveBack(long bytes) {
+    public void giveBack(long bytes) {
         used.addAndGet(-bytes);
     }
 }

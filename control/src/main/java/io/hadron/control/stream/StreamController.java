@@ -38,6 +38,8 @@ public final class StreamController implements LogListener {
     private final Shard shard;
     private final PartitionMachine machine;
     private long onAll;
+    private long servesSinceMs;
+    private long endWhenServing;
     private final List<PartitionReader> waiting = new ArrayList<>();
     private final ReplicaLog log;
     private final PartitionTables tables;
@@ -192,6 +194,21 @@ public final class StreamController implements LogListener {
         return new VisibleRecords(this);
     }
 
+    /** The size of the largest batch that partitions take. */
+    public int maxBatchBytes() {
+        return services.limits().maxBatchBytes();
+    }
+
+    /**
+     * Returns the committed end; for a time before this leader began to serve, the end that the
+     * leader found.
+     */
+    public long endSince(long timeMs) {
+        return timeMs < servesSinceMs
+                ? Math.min(endWhenServing, log.committedEnd())
+                : log.committedEnd();
+    }
+
     public TransactionPost post() {
         return services.post();
     }
@@ -201,6 +218,8 @@ public final class StreamController implements LogListener {
     @Override
     public void startServing(long term) {
         onAll = 0;
+        servesSinceMs = services.clock().millis();
+        endWhenServing = log.committedEnd();
         machine.startServing(log.endOffset(), services.clock().millis());
         serving = true;
         shard.atTurnEnd(early::drain);

@@ -4,6 +4,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -49,6 +50,9 @@ public sealed interface MetadataEvent {
      * tombstone follows and replaces this one.
      */
     record GroupDeleted(GroupInfo group, Tombstone tombstone) implements MetadataEvent {}
+
+    /** A pipeline was created, changed or deleted. */
+    record PipelineChanged(SchemaObject.PipelineInfo pipeline) implements MetadataEvent {}
 
     /** Control groups that began a term, with their new state. */
     record TermStarted(List<ControlGroup> groups) implements MetadataEvent {

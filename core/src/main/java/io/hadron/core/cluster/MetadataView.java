@@ -13,6 +13,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.Collection;
@@ -68,6 +69,13 @@ public interface MetadataView {
     /** The consumer groups of a stream. */
     List<GroupInfo> groupsOf(ObjectId stream);
 
+    @Nullable PipelineInfo pipeline(QualifiedName name);
+
+    @Nullable PipelineInfo pipeline(ObjectId id);
+
+    /** All pipelines, by id. */
+    Collection<PipelineInfo> pipelines();
+
     /** The object that a document names, or null. */
     @Nullable SchemaObject object(ObjectRef ref);
 
@@ -80,7 +88,7 @@ public interface MetadataView {
 
     /**
      * The control groups of a stream, by partition. A stream has control groups of kind SCC once it
-     * has had a consumer group.
+     * has had a consumer group or a pipeline.
      */
     List<ControlGroup> controlGroupsOf(ControlGroupKind kind, ObjectId stream);
 

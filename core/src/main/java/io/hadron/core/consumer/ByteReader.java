@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
  * Reads the format of {@link ByteWriter}. Compares every count with the remaining bytes before it
  * allocates memory.
  */
-final class ByteReader {
+public final class ByteReader {
 
     private final ByteBuffer bytes;
 
     /** Reads from a copy of the buffer's position, which stays unchanged. */
-    ByteReader(ByteBuffer bytes) {
+    public ByteReader(ByteBuffer bytes) {
         this.bytes = bytes.slice();
     }
 
-    boolean atEnd() {
+    public boolean atEnd() {
         return !bytes.hasRemaining();
     }
 
-    int readByte() {
+    public int readByte() {
         if (!bytes.hasRemaining()) {
             throw new MalformedConsumerDataException(
                     "data ends too early, at byte " + bytes.position());
@@ -30,7 +30,7 @@ final class ByteReader {
     }
 
     /** Reads a number of 0 or more. */
-    long readNumber() {
+    public long readNumber() {
         long value = readRaw();
         if (value < 0) {
             throw new MalformedConsumerDataException("negative number at byte " + bytes.position());
@@ -50,7 +50,7 @@ final class ByteReader {
         throw new MalformedConsumerDataException("number too long at byte " + bytes.position());
     }
 
-    int readInt() {
+    public int readInt() {
         long value = readNumber();
         if (value > Integer.MAX_VALUE) {
             throw new MalformedConsumerDataException(
@@ -60,12 +60,12 @@ final class ByteReader {
     }
 
     /** Reads a number that may be negative. */
-    long readSigned() {
+    public long readSigned() {
         long value = readRaw();
         return (value >>> 1) ^ -(value & 1);
     }
 
-    boolean readFlag() {
+    public boolean readFlag() {
         return readByte() != 0;
     }
 
@@ -73,7 +73,7 @@ final class ByteReader {
      * Reads the number of elements that follow, each of which takes at least {@code leastBytesEach}
      * bytes.
      */
-    int readCount(int leastBytesEach) {
+    public int readCount(int leastBytesEach) {
         long count = readNumber();
         if (count > bytes.remaining() / leastBytesEach) {
             throw new MalformedConsumerDataException(
@@ -82,7 +82,7 @@ final class ByteReader {
         return (int) count;
     }
 
-    String readText() {
+    public String readText() {
         int length = readCount(1);
         if (length > SettleItem.MAX_REASON_LENGTH) {
             throw new MalformedConsumerDataException("text too long: " + length);
@@ -106,11 +106,11 @@ final class ByteReader {
         return ranges.build();
     }
 
-    ObjectId readObject() {
+    public ObjectId readObject() {
         return new ObjectId(readNumber());
     }
 
-    @Nullable DeadLetterTarget readTarget() {
+    public @Nullable DeadLetterTarget readTarget() {
         long stream = readNumber();
         return stream == 0 ? null : new DeadLetterTarget(new ObjectId(stream), readInt());
     }

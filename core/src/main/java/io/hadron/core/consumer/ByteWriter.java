@@ -4,18 +4,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Writes variable-length numbers to a growing array. {@link ByteReader} reads them. */
-final class ByteWriter {
+public final class ByteWriter {
 
     private byte[] bytes = new byte[64];
     private int used;
 
-    void writeByte(int value) {
+    public void writeByte(int value) {
         room(1);
         bytes[used++] = (byte) value;
     }
 
     /** Writes a number of 0 or more: seven bits per byte, the lowest first. */
-    void writeNumber(long value) {
+    public void writeNumber(long value) {
         room(10);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
@@ -26,15 +26,15 @@ final class ByteWriter {
     }
 
     /** Writes a number that may be negative. Numbers close to 0 take few bytes. */
-    void writeSigned(long value) {
+    public void writeSigned(long value) {
         writeNumber((value << 1) ^ (value >> 63));
     }
 
-    void writeFlag(boolean value) {
+    public void writeFlag(boolean value) {
         writeByte(value ? 1 : 0);
     }
 
-    void writeText(String text) {
+    public void writeText(String text) {
         writeNumber(text.length());
         for (int i = 0; i < text.length(); i++) {
             writeNumber(text.charAt(i));
@@ -51,7 +51,7 @@ final class ByteWriter {
         }
     }
 
-    void writeTarget(@Nullable DeadLetterTarget target) {
+    public void writeTarget(@Nullable DeadLetterTarget target) {
         writeNumber(target == null ? 0 : target.stream().value());
         if (target != null) {
             writeNumber(target.partition());
@@ -63,7 +63,11 @@ final class ByteWriter {
         writeNumber(id.sequence());
     }
 
-    byte[] toBytes() {
+    public int size() {
+        return used;
+    }
+
+    public byte[] toBytes() {
         return Arrays.copyOf(bytes, used);
     }
 

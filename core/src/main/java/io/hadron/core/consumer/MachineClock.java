@@ -4,12 +4,12 @@ package io.hadron.core.consumer;
  * The time of the machine: the driver's clock, shifted so that it is never behind the last time in
  * the log. It never goes back.
  */
-final class MachineClock {
+public final class MachineClock {
 
     private final long shiftMs;
     private long nowMs;
 
-    MachineClock(long lastLoggedMs, long driverMs) {
+    public MachineClock(long lastLoggedMs, long driverMs) {
         shiftMs = Math.max(0, lastLoggedMs - driverMs);
         nowMs = driverMs + shiftMs;
     }
@@ -19,17 +19,17 @@ final class MachineClock {
      *
      * @return the machine's time
      */
-    long advance(long driverMs) {
+    public long advance(long driverMs) {
         nowMs = Math.max(nowMs, driverMs + shiftMs);
         return nowMs;
     }
 
-    long nowMs() {
+    public long nowMs() {
         return nowMs;
     }
 
     /** Converts a time of the machine to the driver's clock. */
-    long toDriver(long machineMs) {
+    public long toDriver(long machineMs) {
         return machineMs == Long.MAX_VALUE ? Long.MAX_VALUE : machineMs - shiftMs;
     }
 }

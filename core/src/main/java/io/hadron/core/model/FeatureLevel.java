@@ -20,6 +20,8 @@ import java.util.List;
  *     their messages between nodes, consumer entries 13 to 16, snapshots of version 3</td></tr>
  * <tr><td>5</td><td>OutTable streams with their state keys; groups ordered by key; batches with
  *     delayed records; consumer entries 18 to 21, snapshots of version 4</td></tr>
+ * <tr><td>6</td><td>pipelines: their objects in the metadata, their records and snapshot keys in the
+ *     logs of consumer controllers; topic messages between nodes</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -27,13 +29,16 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
 
     /** The first level with OutTable streams, ordering by key and delayed events. */
     public static final int IDS_KEYS_DELAYS = 5;
+
+    /** The first level with pipelines and topics. */
+    public static final int PIPELINES = 6;
 
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
@@ -43,7 +48,8 @@ public final class FeatureLevel {
                     "a copy that has just become complete still counts when its partition gets another"
                             + " leader at that moment",
                     "clients can use transactions",
-                    "OutTable streams, key-ordered groups and delayed events can be used");
+                    "OutTable streams, key-ordered groups and delayed events can be used",
+                    "pipelines and topics can be used");
 
     private FeatureLevel() {}
 

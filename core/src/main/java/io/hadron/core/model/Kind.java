@@ -9,7 +9,7 @@ public enum Kind {
     NAMESPACE("Namespace", true),
     STREAM("Stream", true),
     GROUP("Group", true),
-    PIPELINE("Pipeline", false),
+    PIPELINE("Pipeline", true),
     USER("User", false),
     TOKEN("Token", false);
 

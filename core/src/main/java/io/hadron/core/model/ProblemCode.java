@@ -14,6 +14,13 @@ public enum ProblemCode {
     NOT_AVAILABLE_YET("This version does not support the feature yet."),
     UNKNOWN_NAMESPACE("The namespace exists neither in the cluster nor in the change set."),
     UNKNOWN_STREAM("The stream exists neither in the cluster nor in the change set."),
+    UNKNOWN_STAGE("A stage names a stage that its pipeline does not have."),
+    UNKNOWN_OUTPUT("A stage depends on an output that the other stage does not declare."),
+    DUPLICATE_STAGE("Two stages of a pipeline have the same name."),
+    DUPLICATE_OUTPUT("Two outputs of a stage have the same name."),
+    PIPELINE_CYCLE("Stages wait for each other in a ring."),
+    ENDLESS_PIPELINE(
+            "Pipelines without triggers write to their own input, directly or through each other."),
     UNKNOWN_OBJECT("The object to delete does not exist."),
     IN_USE("Another object depends on this object."),
     PROTECTED("The last node and the namespace default cannot be removed."),
@@ -26,7 +33,8 @@ public enum ProblemCode {
     OTHER_BRANCH("Another branch manages the object."),
     STATE_CHANGED("The schema changed after the plan was made."),
     REQUEST_ID_REUSED("The request id was already used for another change set."),
-    LIMIT_EXCEEDED("The change exceeds the allowed number of objects, partitions or nodes."),
+    LIMIT_EXCEEDED(
+            "The change exceeds the allowed number of objects, stages, partitions or nodes."),
     FOREIGN_NODE("The node has the wrong cluster id, data directory or session."),
     UNKNOWN_NODE("The node is not in the cluster."),
     OLD_NODE("The node's build does not know the feature level."),

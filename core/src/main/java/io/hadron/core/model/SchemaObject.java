@@ -39,4 +39,17 @@ public sealed interface SchemaObject {
             return ObjectRef.group(name);
         }
     }
+
+    /**
+     * A pipeline.
+     *
+     * @param streamId the input at the time the pipeline was created
+     */
+    record PipelineInfo(ObjectMeta meta, QualifiedName name, ObjectId streamId, PipelineSpec spec)
+            implements SchemaObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.PIPELINE, name);
+        }
+    }
 }

@@ -13,6 +13,18 @@ public final class ReservedHeaders {
      */
     public static final String DELIVER_AT = "hadron-deliver-at";
 
+    /**
+     * On an output of a pipeline: {@code namespace/pipeline/partition/offset} of the instance that
+     * has made it.
+     */
+    public static final String INSTANCE = "ce_hadroninstance";
+
+    /** The decimal number of pipelines that a record and its ancestors have passed. */
+    public static final String HOPS = "hadron-hops";
+
+    /** The type of a CloudEvent, which triggers match. */
+    public static final String TYPE = "ce_type";
+
     private ReservedHeaders() {}
 
     /**

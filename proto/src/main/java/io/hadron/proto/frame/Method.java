@@ -37,6 +37,10 @@ public enum Method {
     TX_LEASE(14),
     /** Creates the transaction controllers of a cluster. */
     TX_PREPARE(15),
+    /** StageOpenRequest, StageOpened. Pushes with TaskPush headers follow. */
+    STAGE_OPEN(16),
+    /** TaskReportRequest, followed by outputs; TaskReportResponse. */
+    STAGE_REPORT(17),
 
     /** ChangeRequest, ChangeResponse. The same for APPLY and LINT. */
     PLAN(20),
@@ -77,6 +81,15 @@ public enum Method {
     /** Rolls back an open transaction by an operator's order. */
     TX_ABORT(42),
 
+    /** PipelineFindRequest, PipelineFindResponse. */
+    PIPELINE_FIND(43),
+    /** PipelineAt, PipelineFigures. */
+    PIPELINE_FIGURES(44),
+    /** InstancesRequest, InstancesResponse. */
+    PIPELINE_INSTANCES(45),
+    /** PipelineOrderRequest, PipelineOrderResponse. */
+    PIPELINE_ORDER(46),
+
     /** StatusRequest, StatusResponse. */
     STATUS(50),
     /** NodeModeRequest, NodeStatus. */
@@ -96,7 +109,16 @@ public enum Method {
     /** NodeGroupsRequest, NodeGroupsResponse. */
     NODE_GROUPS(58),
     /** UpgradeRequest, UpgradeResponse. */
-    UPGRADE(59);
+    UPGRADE(59),
+
+    /** TopicPublishRequest, followed by batches; TopicDone. */
+    TOPIC_PUBLISH(60),
+    /** TopicOpenRequest, TopicDone. Pushes with TopicPush headers follow. */
+    TOPIC_OPEN(61),
+    /** TopicAskRequest, followed by the request; TopicDone, followed by the reply. */
+    TOPIC_ASK(62),
+    /** TopicReplyRequest, followed by the reply; TopicDone. */
+    TOPIC_REPLY(63);
 
     private static final Method[] BY_NUMBER = new Method[64];
 

@@ -244,6 +244,8 @@ public final class CommandCodec {
         switch (object) {
             case DesiredNamespace namespace -> {}
             case DesiredStream stream -> out.setStream(SpecCodec.encode(stream.wish()));
+            case DesiredObject.DesiredPipeline pipeline ->
+                    out.setPipeline(SpecCodec.encode(pipeline.spec()));
             case DesiredGroup group -> out.setGroup(SpecCodec.encode(group.spec()));
         }
         return out.build();
@@ -262,7 +264,13 @@ public final class CommandCodec {
             case GROUP ->
                     new DesiredGroup(
                             ref.qualified(), labels, SpecCodec.decode(object.getGroup()), origin);
-            case PIPELINE, USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
+            case PIPELINE ->
+                    new DesiredObject.DesiredPipeline(
+                            ref.qualified(),
+                            labels,
+                            SpecCodec.decodePipeline(object.getPipeline()),
+                            origin);
+            case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
         };
     }
 }

@@ -8,11 +8,12 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.wire.CrcObject;
 
-/** Encodes stored namespaces, streams and consumer groups. */
+/** Encodes stored namespaces, streams, consumer groups and pipelines. */
 final class ObjectCodec {
     private ObjectCodec() {}
 
@@ -36,6 +37,9 @@ final class ObjectCodec {
             case GroupInfo group ->
                     out.setGroup(SpecCodec.encode(group.spec()))
                             .setStreamId(group.streamId().value());
+            case PipelineInfo pipeline ->
+                    out.setPipeline(SpecCodec.encode(pipeline.spec()))
+                            .setStreamId(pipeline.streamId().value());
         }
         return out.build();
     }
@@ -59,7 +63,13 @@ final class ObjectCodec {
                             ref.qualified(),
                             new ObjectId(object.getStreamId()),
                             SpecCodec.decode(object.getGroup()));
-            case PIPELINE, USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
+            case PIPELINE ->
+                    new PipelineInfo(
+                            meta,
+                            ref.qualified(),
+                            new ObjectId(object.getStreamId()),
+                            SpecCodec.decodePipeline(object.getPipeline()));
+            case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
         };
     }
 

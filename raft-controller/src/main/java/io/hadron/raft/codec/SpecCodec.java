@@ -1,6 +1,8 @@
 package io.hadron.raft.codec;
 
+import com.google.protobuf.ByteString;
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
+import io.hadron.core.consumer.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
@@ -10,9 +12,11 @@ import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.pipeline.PipelineSpecCodec;
 import io.hadron.proto.wire.CrcDedupe;
 import io.hadron.proto.wire.CrcGroupSpec;
 import io.hadron.proto.wire.CrcOnFailure;
@@ -23,7 +27,7 @@ import io.hadron.proto.wire.CrcStreamSpec;
 import io.hadron.proto.wire.CrcStreamType;
 import java.time.Duration;
 
-/** Encodes the specifications of streams and consumer groups. */
+/** Encodes the specifications of streams, consumer groups and pipelines. */
 final class SpecCodec {
     private SpecCodec() {}
 
@@ -186,5 +190,17 @@ final class SpecCodec {
                         Duration.ofMillis(spec.getBackoffToMs())),
                 spec.hasAckTimeoutMs() ? Duration.ofMillis(spec.getAckTimeoutMs()) : null,
                 spec.getMaxOutstanding());
+    }
+
+    static ByteString encode(PipelineSpec spec) {
+        return ByteString.copyFrom(PipelineSpecCodec.encode(spec));
+    }
+
+    static PipelineSpec decodePipeline(ByteString spec) {
+        try {
+            return PipelineSpecCodec.decode(spec.asReadOnlyByteBuffer());
+        } catch (MalformedConsumerDataException e) {
+            throw new UnreadableEntryException(String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -41,7 +41,8 @@ final class ValueCodec {
                     case NAMESPACE -> CrcKind.CRC_NAMESPACE;
                     case STREAM -> CrcKind.CRC_STREAM;
                     case GROUP -> CrcKind.CRC_GROUP;
-                    case PIPELINE, USER, TOKEN ->
+                    case PIPELINE -> CrcKind.CRC_PIPELINE;
+                    case USER, TOKEN ->
                             throw new IllegalArgumentException(ref + " is not available yet");
                 };
         return CrcRef.newBuilder()
@@ -57,6 +58,7 @@ final class ValueCodec {
                     case CRC_NAMESPACE -> Kind.NAMESPACE;
                     case CRC_STREAM -> Kind.STREAM;
                     case CRC_GROUP -> Kind.GROUP;
+                    case CRC_PIPELINE -> Kind.PIPELINE;
                     case CRC_KIND_MISSING, UNRECOGNIZED -> throw unknown("kind", ref);
                 };
         return new ObjectRef(kind, ref.getNamespace(), ref.getName());

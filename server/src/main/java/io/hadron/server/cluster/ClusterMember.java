@@ -24,6 +24,7 @@ import io.hadron.server.config.HostPort;
 import io.hadron.server.peer.NettyPeerNetwork;
 import io.hadron.server.peer.PeerEvents;
 import io.hadron.server.peer.PeerPlace;
+import io.hadron.server.topic.TopicRouter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
     private final NodeId self;
     private final GroupTraffic groups;
     private final Couriers couriers;
+    private final TopicRouter topics;
     private final NodeClock clock;
     private final ScheduledExecutorService timer;
     private final CutOffs cutOffs = new CutOffs();
@@ -80,11 +82,13 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
             NodeId self,
             GroupTraffic groups,
             Couriers couriers,
+            TopicRouter topics,
             NodeClock clock,
             ScheduledExecutorService timer) {
         this.self = self;
         this.groups = groups;
         this.couriers = couriers;
+        this.topics = topics;
         this.clock = clock;
         this.timer = timer;
     }
@@ -206,6 +210,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
     @Override
     public void up(NodeId node, long session) {
         groups.peerChanged(node, true);
+        topics.peerChanged(node, true);
         Parts known = parts;
         if (known != null) {
             known.stopped().up(node);
@@ -218,6 +223,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
     public void down(NodeId node) {
         groups.peerChanged(node, false);
         couriers.down(node);
+        topics.peerChanged(node, false);
         Parts known = parts;
         if (known != null) {
             known.stopped().down(node);
@@ -269,6 +275,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
                 groups.confirmed(from, here.getGroup(), here.getCopy(), here.getParts());
             }
             case TRANSACTION -> groups.received(message.getTransaction());
+            case TOPIC -> topics.received(from, message.getTopic());
             case BATCH_PART -> couriers.received(from, message.getBatchPart());
             case BATCH_ANSWER -> couriers.received(from, message.getBatchAnswer());
             case MESSAGE_NOT_SET ->

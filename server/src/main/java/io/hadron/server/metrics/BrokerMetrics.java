@@ -31,6 +31,7 @@ public final class BrokerMetrics implements AutoCloseable {
     private final GroupLagCollector lag = new GroupLagCollector();
     private final ReplicationCollector replication = new ReplicationCollector();
     private final PerStreamCollector byStream = new PerStreamCollector();
+    private final PipelineCollector pipelines = new PipelineCollector();
     private final NetworkMeters network;
     private final StoreMeters store;
     private final StreamMeters streams;
@@ -43,6 +44,7 @@ public final class BrokerMetrics implements AutoCloseable {
         registry.getPrometheusRegistry().register(lag);
         registry.getPrometheusRegistry().register(replication);
         registry.getPrometheusRegistry().register(byStream);
+        registry.getPrometheusRegistry().register(pipelines);
         bindProcess();
     }
 
@@ -59,6 +61,11 @@ public final class BrokerMetrics implements AutoCloseable {
     /** Meters of produced and delivered records. */
     public StreamMeters streams() {
         return streams;
+    }
+
+    /** Meters of pipelines and their stages. */
+    public PipelineCollector pipelines() {
+        return pipelines;
     }
 
     /** Meters with the name of a stream. */

@@ -161,7 +161,11 @@ final class FrameDispatch implements FrameSink {
     }
 
     private static boolean opensChannel(Method method) {
-        return method == Method.READ_OPEN || method == Method.SUBSCRIBE || method == Method.TX_OPEN;
+        return method == Method.READ_OPEN
+                || method == Method.SUBSCRIBE
+                || method == Method.TX_OPEN
+                || method == Method.STAGE_OPEN
+                || method == Method.TOPIC_OPEN;
     }
 
     @Override

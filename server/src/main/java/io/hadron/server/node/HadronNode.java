@@ -187,7 +187,8 @@ public final class HadronNode implements AutoCloseable {
                         controller::orNull,
                         ControllerMembership.of(
                                 config, version, controller::controller, starting::whereabouts),
-                        groups.member());
+                        groups.member(),
+                        groups.topics());
         GatedHandler gate =
                 new GatedHandler(
                         Requests.handler(
@@ -291,6 +292,7 @@ public final class HadronNode implements AutoCloseable {
 
     private void sampleGroups(NodeIdentity identity, @Nullable NettyPeerNetwork peers) {
         metrics.gauge("hadron.build.info", "The version of this node", "version", version, () -> 1);
+        metrics.pipelines().source(new PipelineSample(partitions));
         metrics.groupLag(new GroupLagSample(controller::metadata, partitions));
         metrics.replication(
                 () -> peers == null ? List.of() : peers.figures(),

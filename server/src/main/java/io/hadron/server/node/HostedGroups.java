@@ -20,6 +20,8 @@ import io.hadron.server.cluster.NodeClock;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.peer.PeerGate;
+import io.hadron.server.topic.TopicPeers;
+import io.hadron.server.topic.TopicRouter;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
@@ -37,6 +39,7 @@ record HostedGroups(
         ClusterMember member,
         PeerGate peers,
         ArrivalRoom arrivals,
+        TopicRouter topics,
         TrafficObserver traffic) {
     /** At most 1/8 of direct memory holds batches between deliveries. */
     private static final int KEPT_SHARE = 8;
@@ -97,14 +100,41 @@ record HostedGroups(
                         new GroupDefinitions(
                                 self, controller::metadata, partitions, couriers.outgoing()),
                         storage.shards());
+        TopicRouter topics =
+                topics(new TopicPeers(self, controller::metadata, peers::send), storage, metrics);
         ClusterMember member =
                 new ClusterMember(
                         self,
                         new DirectedTraffic(director, partitions, routes),
                         couriers,
+                        topics,
                         clock,
                         storage.timer());
-        return new HostedGroups(director, member, peers, arrivals, traffic);
+        return new HostedGroups(director, member, peers, arrivals, topics, traffic);
+    }
+
+    private static TopicRouter topics(
+            TopicPeers peers, NodeStorage storage, BrokerMetrics metrics) {
+        TopicRouter topics = new TopicRouter(peers);
+        storage.timer()
+                .scheduleWithFixedDelay(
+                        topics::tick,
+                        TopicRouter.TICK_MS,
+                        TopicRouter.TICK_MS,
+                        TimeUnit.MILLISECONDS);
+        metrics.counter(
+                "hadron.topic.messages",
+                "Topic messages that clients have published on this node",
+                topics::published);
+        metrics.counter(
+                "hadron.topic.dropped",
+                "Topic messages that a slow subscriber or node has lost",
+                topics::dropped);
+        metrics.gauge(
+                "hadron.topic.subscriptions",
+                "Topic subscriptions and responders on this node",
+                topics::subscriptions);
+        return topics;
     }
 
     /** This process, for the logs of its groups. */

@@ -4,6 +4,7 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.model.ObjectId;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.metrics.PerStreamCollector;
+import io.hadron.server.metrics.PipelineCollector;
 import io.hadron.server.metrics.StreamMeters;
 
 /** Feeds the meters of records. */
@@ -11,11 +12,13 @@ final class TrafficMeters implements TrafficObserver {
     private final StreamMeters meters;
     private final PerStreamCollector byStream;
     private final TransactionMeters transactions;
+    private final PipelineCollector pipelines;
 
     TrafficMeters(BrokerMetrics metrics, TransactionMeters transactions) {
         this.meters = metrics.streams();
         this.byStream = metrics.byStream();
         this.transactions = transactions;
+        this.pipelines = metrics.pipelines();
     }
 
     @Override
@@ -78,5 +81,10 @@ final class TrafficMeters implements TrafficObserver {
     @Override
     public void transactionRolledBack() {
         transactions.rolledBack();
+    }
+
+    @Override
+    public void stageEnded(String pipeline, String stage, boolean done, long millis) {
+        pipelines.ended(pipeline, stage, done, millis);
     }
 }

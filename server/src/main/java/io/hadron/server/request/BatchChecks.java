@@ -12,6 +12,7 @@ import io.hadron.proto.batch.BatchProblem;
 import io.hadron.proto.batch.BatchSummary;
 import io.hadron.proto.batch.BatchValidator;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.config.LimitsConfig;
 import java.nio.ByteBuffer;
@@ -100,6 +101,31 @@ final class BatchChecks {
                     throw new RequestFailure(
                             codeOf(invalid.problem()), message(invalid, streamRecordBytes));
         };
+    }
+
+    /** Returns why the bytes are not a valid batch of one uncompressed record, or null. */
+    @Nullable Failure flawOfSingle(ByteBuffer bytes, int recordBytes) {
+        try {
+            BatchInfo batch = check(bytes, recordBytes);
+            boolean plain =
+                    batch.count() == 1
+                            && !batch.isIntent()
+                            && BatchView.of(bytes, 0).compression() == Compression.NONE;
+            return plain
+                    ? null
+                    : Failures.of(
+                            ErrorCode.INVALID_BATCH, "not a batch of one uncompressed record");
+        } catch (RequestFailure e) {
+            return e.failure().getCode() == ErrorCode.RECORD_TOO_LARGE.number()
+                    ? Failures.of(
+                            ErrorCode.RECORD_TOO_LARGE,
+                            "a record of "
+                                    + bytes.remaining()
+                                    + " bytes, "
+                                    + Math.min(recordBytes, node.recordBytes())
+                                    + " are allowed")
+                    : e.failure();
+        }
     }
 
     /**

@@ -29,6 +29,7 @@ import io.hadron.proto.wire.NodeGroupsRequest;
 import io.hadron.proto.wire.NodeModeRequest;
 import io.hadron.proto.wire.NodeRemoveRequest;
 import io.hadron.proto.wire.NodeSetRequest;
+import io.hadron.proto.wire.PipelineFindRequest;
 import io.hadron.proto.wire.RecoverRequest;
 import io.hadron.proto.wire.TrimRequest;
 import io.hadron.proto.wire.TxListRequest;
@@ -39,6 +40,7 @@ import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.Membership;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.session.RequestHandler;
+import io.hadron.server.topic.TopicRouter;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -56,6 +58,8 @@ public final class Requests {
     private final TransactionRequests transact;
     private final TransactionAnswers transactions;
     private final ConsumeRequests consume;
+    private final PipelineRequests pipelines;
+    private final TopicRequests topics;
     private final MetadataWatches watches;
     private final ClusterAnswers cluster;
     private final SchemaAnswers schema;
@@ -88,6 +92,8 @@ public final class Requests {
         this.transactions = new TransactionAnswers(lookup, fresh, commands, watch);
         this.read = new ReadRequests(lookup);
         this.consume = new ConsumeRequests(lookup, fresh, traffic, virtualThreads);
+        this.pipelines = new PipelineRequests(lookup, fresh, checks);
+        this.topics = new TopicRequests(node.topics(), checks, metadata);
         this.cluster = new ClusterAnswers(metadata, fresh, config.limits().recordBytes());
         this.watches = new MetadataWatches(cluster, virtualThreads);
         this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions);
@@ -146,6 +152,18 @@ public final class Requests {
                 blocking(Method.TX_LIST, TxListRequest.parser(), transactions::list),
                 blocking(Method.TX_DESCRIBE, TxQuestion.parser(), transactions::describe),
                 blocking(Method.TX_ABORT, TxQuestion.parser(), transactions::abort),
+                // Pipelines
+                atOnce(Method.STAGE_OPEN, pipelines::open),
+                atOnce(Method.STAGE_REPORT, pipelines::report),
+                blocking(Method.PIPELINE_FIND, PipelineFindRequest.parser(), pipelines::find),
+                atOnce(Method.PIPELINE_FIGURES, (request, _) -> pipelines.figures(request)),
+                atOnce(Method.PIPELINE_INSTANCES, (request, _) -> pipelines.instances(request)),
+                atOnce(Method.PIPELINE_ORDER, (request, _) -> pipelines.order(request)),
+                // Topics
+                atOnce(Method.TOPIC_PUBLISH, (request, _) -> topics.publish(request)),
+                atOnce(Method.TOPIC_OPEN, topics::open),
+                atOnce(Method.TOPIC_ASK, (request, _) -> topics.ask(request)),
+                atOnce(Method.TOPIC_REPLY, (request, _) -> topics.reply(request)),
                 // Schema
                 blocking(Method.PLAN, ChangeRequest.parser(), schema::plan),
                 blocking(Method.APPLY, ChangeRequest.parser(), schema::apply),
@@ -210,5 +228,6 @@ public final class Requests {
             CommandSender sender,
             Supplier<@Nullable ClusterController> controller,
             Membership membership,
-            ClusterSight cluster) {}
+            ClusterSight cluster,
+            TopicRouter topics) {}
 }

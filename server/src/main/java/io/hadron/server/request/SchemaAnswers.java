@@ -28,7 +28,10 @@ import io.hadron.proto.wire.GetRequest;
 import io.hadron.proto.wire.GetResponse;
 import io.hadron.proto.wire.ObjectInfo;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -77,7 +80,7 @@ final class SchemaAnswers {
     /** Reports the problems of the documents, without regard to the present schema. */
     ChangeResponse lint(ChangeRequest request) throws RequestFailure {
         return ChangeResponse.newBuilder()
-                .addAllProblems(SchemaWire.problems(parse(request).problems()))
+                .addAllProblems(SchemaWire.problems(parse(request).lint()))
                 .build();
     }
 
@@ -132,7 +135,7 @@ final class SchemaAnswers {
                 yield SchemaWire.applied(plan, applied);
             }
             case MetadataOutcome.Rejected rejected ->
-                    throw SchemaWire.rejected(rejected.problems());
+                    throw SchemaWire.rejected(placed(rejected.problems(), plan));
             case MetadataOutcome.NodeAccepted _,
                     MetadataOutcome.EstablishedReported _,
                     MetadataOutcome.ProducerIdsAllocated _,
@@ -148,6 +151,19 @@ final class SchemaAnswers {
                     MetadataOutcome.RecoveryForced _ ->
                     throw new IllegalStateException("a change set was answered with " + outcome);
         };
+    }
+
+    /**
+     * Gives problems the lines of their fields. The cluster controller knows only the first line of
+     * each document.
+     */
+    private static List<Problem> placed(List<Problem> problems, Plan plan) {
+        Map<String, Problem> local = new HashMap<>();
+        plan.problems().forEach(problem -> local.putIfAbsent(problem.message(), problem));
+        return problems.stream()
+                .map(problem ->
+                        Objects.requireNonNullElse(local.remove(problem.message()), problem))
+                .toList();
     }
 
     private static MetadataCommand.ApplyChangeSet command(ChangeSet changes) {
@@ -222,6 +238,7 @@ final class SchemaAnswers {
         List<SchemaObject> all = new ArrayList<>(view.namespaces());
         all.addAll(view.streams());
         all.addAll(view.groups());
+        all.addAll(view.pipelines());
         for (SchemaObject object : all) {
             ObjectRef ref = object.ref();
             String namespace = ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace();
@@ -259,7 +276,7 @@ final class SchemaAnswers {
         }
         DescribeResponse.Builder response = DescribeResponse.newBuilder().setObject(info(object));
         switch (object) {
-            case SchemaObject.NamespaceInfo _ -> {}
+            case SchemaObject.NamespaceInfo _, SchemaObject.PipelineInfo _ -> {}
             case SchemaObject.StreamInfo stream -> response.addAllPartitions(partitions.of(stream));
             case SchemaObject.GroupInfo group -> response.setGroup(groups.info(group));
         }

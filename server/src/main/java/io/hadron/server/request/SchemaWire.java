@@ -124,6 +124,12 @@ final class SchemaWire {
                     DUPLICATE_OBJECT,
                     UNKNOWN_NAMESPACE,
                     UNKNOWN_STREAM,
+                    UNKNOWN_STAGE,
+                    UNKNOWN_OUTPUT,
+                    DUPLICATE_STAGE,
+                    DUPLICATE_OUTPUT,
+                    PIPELINE_CYCLE,
+                    ENDLESS_PIPELINE,
                     PARTITIONS_ONLY_GROW,
                     TOO_FEW_NODES,
                     FOREIGN_NODE ->

@@ -75,6 +75,8 @@ public final class ServingWatch {
                     established(view, ControlGroupKind.SPC, stream.id());
             case SchemaObject.GroupInfo group ->
                     established(view, ControlGroupKind.SCC, group.streamId());
+            case SchemaObject.PipelineInfo pipeline ->
+                    established(view, ControlGroupKind.SCC, pipeline.streamId());
         };
     }
 

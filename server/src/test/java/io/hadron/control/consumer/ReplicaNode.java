@@ -15,6 +15,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.stream.EarlyRoom;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.PartitionPlace;

@@ -3,7 +3,6 @@ package io.hadron.control.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.consumer.ConsumerServices;
-import io.hadron.control.consumer.ReadMemory;
 import io.hadron.control.log.ArrivalRoom;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.LogServices;
@@ -15,6 +14,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.stream.EarlyRoom;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.StreamClock;

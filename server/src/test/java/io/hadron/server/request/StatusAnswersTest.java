@@ -25,6 +25,8 @@ import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.node.StartedNodes;
 import io.hadron.server.peer.PeerVersions;
+import io.hadron.server.topic.TopicPeers;
+import io.hadron.server.topic.TopicRouter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +100,8 @@ class StatusAnswersTest {
                                     throw new IllegalStateException();
                                 },
                                 () -> null),
-                        SIGHT));
+                        SIGHT,
+                        new TopicRouter(new TopicPeers(ONE, MetadataState::empty, (_, _) -> {}))));
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.Recovery;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.admin.TransactionInfo;
@@ -28,6 +29,7 @@ import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Starts;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.pipeline.PipelineCalls;
 import io.hadron.client.internal.transaction.TransactionQueries;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
@@ -96,7 +98,14 @@ public final class AdminCalls implements Admin {
 
     @Override
     public ChangeResult apply(ChangeSet changes) {
-        return change(Method.APPLY, changes);
+        ChangeResult result = change(Method.APPLY, changes);
+        new PipelineCalls(lane).awaitLeaders(result.changes());
+        return result;
+    }
+
+    @Override
+    public PipelineAdmin pipelines() {
+        return new PipelineCalls(lane);
     }
 
     @Override

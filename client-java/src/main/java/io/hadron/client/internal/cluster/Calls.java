@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Bridges between callbacks, futures and blocking calls. */
 public final class Calls {
@@ -88,6 +90,23 @@ public final class Calls {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /**
+     * Waits for the end of a subscription. Returns false if the time is over first.
+     *
+     * @throws HadronException if the subscription has failed
+     */
+    public static boolean awaitEnd(CompletableFuture<?> ended, Duration timeout)
+            throws InterruptedException {
+        try {
+            ended.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw errorOf(e);
         }
     }
 }

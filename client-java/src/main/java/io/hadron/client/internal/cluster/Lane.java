@@ -116,6 +116,16 @@ public final class Lane {
         return retrying("connecting", options.connectTimeout(), links::any);
     }
 
+    /** Returns a connection to any node. Makes one attempt. */
+    public CompletableFuture<Connection> anyNode() {
+        return links.any();
+    }
+
+    /** Makes {@link #anyNode} avoid a node for a moment. */
+    public void shun(Connection connection) {
+        links.shun(connection);
+    }
+
     /** Returns a connection to this node. */
     public CompletableFuture<Connection> node(String nodeId) {
         return links.node(nodeId);

@@ -6,16 +6,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes failures to the application's listener or to the log. Any thread. */
-final class Reports {
+public final class Reports {
     private static final Logger LOG = LoggerFactory.getLogger("io.hadron.client");
 
     private final @Nullable ErrorListener listener;
 
-    Reports(@Nullable ErrorListener listener) {
+    public Reports(@Nullable ErrorListener listener) {
         this.listener = listener;
     }
 
-    void report(String what, Throwable error) {
+    public void report(String what, Throwable error) {
         try {
             if (listener == null) {
                 LOG.warn("{}: {}", what, error.toString());

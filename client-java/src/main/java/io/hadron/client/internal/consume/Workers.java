@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Creates threads for handlers: virtual threads on Java 21 or newer, else daemon threads. */
-final class Workers {
+public final class Workers {
     private static final int MAX_VIRTUAL = 1_024;
     private static final int MAX_PLATFORM = 32;
     private static final @Nullable ThreadFactory VIRTUAL = virtual();
@@ -18,7 +18,7 @@ final class Workers {
         return Math.min(maxInFlight, VIRTUAL == null ? MAX_PLATFORM : MAX_VIRTUAL);
     }
 
-    static ThreadFactory threads(String name) {
+    public static ThreadFactory threads(String name) {
         AtomicInteger next = new AtomicInteger();
         return action -> {
             Thread thread = VIRTUAL == null ? new Thread(action) : VIRTUAL.newThread(action);

@@ -9,13 +9,16 @@ import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.Interceptor;
 import io.hadron.client.PendingRecord;
+import io.hadron.client.StageOutcome;
 import io.hadron.client.Transaction;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.publish.InterceptedEvent;
+import io.hadron.client.internal.topic.TopicRules;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.TxRequest.Then;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +44,7 @@ final class OpenTransaction implements Transaction {
     private final boolean repeated;
 
     private final AtomicBoolean released = new AtomicBoolean();
+    private final List<StageOutcome.Notice> notices = new ArrayList<>(0);
     private @Nullable HadronException refusal;
     private boolean committing;
     private boolean withdrawn;
@@ -162,6 +166,33 @@ final class OpenTransaction implements Transaction {
     @Override
     public void ack(DeliveryBatch batch) {
         enlist(batch, true);
+    }
+
+    @Override
+    public void notice(String topic, Event event) {
+        try {
+            TopicRules.check(owner.lane(), topic, event);
+            synchronized (draft) {
+                requireOpen();
+                notices.add(new StageOutcome.Notice(topic, event));
+            }
+        } catch (RuntimeException e) {
+            throw doom(e);
+        }
+    }
+
+    private void publishNotices() {
+        for (StageOutcome.Notice notice : notices) {
+            try {
+                owner.topics().publish(notice.topic(), notice.event());
+            } catch (HadronException e) {
+                owner.lane()
+                        .notices()
+                        .tell(
+                                "a topic message of a committed transaction is lost: "
+                                        + e.getMessage());
+            }
+        }
     }
 
     /** A transaction that is rolled back still takes the messages, so that its end settles them. */
@@ -318,6 +349,9 @@ final class OpenTransaction implements Transaction {
             if (refusal != null) {
                 return;
             }
+        }
+        if (!notices.isEmpty()) {
+            sender.result().thenRun(this::publishNotices);
         }
         send(Then.COMMIT, true);
     }

@@ -4,6 +4,7 @@ import io.hadron.client.Committed;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
+import io.hadron.client.Topics;
 import io.hadron.client.Transaction;
 import io.hadron.client.TransactionBlock;
 import io.hadron.client.internal.cluster.Calls;
@@ -34,6 +35,7 @@ public final class Transactions {
     private static final long WATCH_MS = 250;
 
     private final Lane lane;
+    private final Topics topics;
     private final Controllers controllers;
     private final TargetStreams targets;
     private final Queue<OpenTransaction> lingering = new ConcurrentLinkedQueue<>();
@@ -43,7 +45,8 @@ public final class Transactions {
     private volatile boolean prepared;
     private volatile boolean closed;
 
-    public Transactions(Lane lane) {
+    public Transactions(Lane lane, Topics topics) {
+        this.topics = topics;
         this.lane = lane;
         this.controllers = new Controllers(lane);
         this.targets = new TargetStreams(lane);
@@ -192,6 +195,10 @@ public final class Transactions {
 
     public Lane lane() {
         return lane;
+    }
+
+    Topics topics() {
+        return topics;
     }
 
     Controllers controllers() {

@@ -3,9 +3,11 @@ package io.hadron.core.cluster.document;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
@@ -59,6 +61,19 @@ public sealed interface DesiredObject {
         @Override
         public DesiredGroup withOrigin(Origin other) {
             return new DesiredGroup(name, labels, spec, other);
+        }
+    }
+
+    record DesiredPipeline(QualifiedName name, Labels labels, PipelineSpec spec, Origin origin)
+            implements DesiredObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.PIPELINE, name);
+        }
+
+        @Override
+        public DesiredPipeline withOrigin(Origin other) {
+            return new DesiredPipeline(name, labels, spec, other);
         }
     }
 

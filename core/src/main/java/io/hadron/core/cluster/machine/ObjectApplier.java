@@ -15,9 +15,11 @@ import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import java.util.Objects;
@@ -82,6 +84,7 @@ final class ObjectApplier {
             case Target.StreamTarget(Labels labels, StreamSpec spec) ->
                     createStream(new StreamInfo(meta, ref.qualified(), spec));
             case Target.GroupTarget(Labels labels, GroupSpec spec) -> createGroup(ref, meta, spec);
+            case Target.PipelineTarget wanted -> createPipeline(ref, meta, wanted.spec());
         };
     }
 
@@ -110,6 +113,18 @@ final class ObjectApplier {
         return group;
     }
 
+    private PipelineInfo createPipeline(ObjectRef ref, ObjectMeta meta, PipelineSpec spec) {
+        StreamInfo input = editor.stream(ref.qualified().sibling(spec.input()));
+        if (input == null) {
+            throw new IllegalStateException("planned a pipeline without its input: " + ref);
+        }
+        PipelineInfo pipeline = new PipelineInfo(meta, ref.qualified(), input.id(), spec);
+        editor.put(pipeline);
+        editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+        partitions.addConsumers(input);
+        return pipeline;
+    }
+
     private SchemaObject change(SchemaObject now, Target target) {
         Managed owner = Ownership.next(now.meta(), true, options);
         ObjectMeta meta = now.meta().changed(target.labels(), owner, timeMs);
@@ -120,6 +135,7 @@ final class ObjectApplier {
                     case NamespaceInfo namespace -> new MetadataEvent.NamespaceChanged(namespace);
                     case StreamInfo stream -> new MetadataEvent.StreamChanged(stream);
                     case GroupInfo group -> new MetadataEvent.GroupChanged(group);
+                    case PipelineInfo pipeline -> new MetadataEvent.PipelineChanged(pipeline);
                 });
         if (now instanceof StreamInfo before && next instanceof StreamInfo after) {
             partitions.add(after, before.spec().partitions());
@@ -134,8 +150,10 @@ final class ObjectApplier {
                     new StreamInfo(meta, stream.name(), to.spec());
             case GroupInfo group when target instanceof Target.GroupTarget to ->
                     new GroupInfo(meta, group.name(), group.streamId(), to.spec());
-            case StreamInfo stream -> throw new IllegalArgumentException(stream + ": " + target);
-            case GroupInfo group -> throw new IllegalArgumentException(group + ": " + target);
+            case PipelineInfo pipeline when target instanceof Target.PipelineTarget to ->
+                    new PipelineInfo(meta, pipeline.name(), pipeline.streamId(), to.spec());
+            case StreamInfo _, GroupInfo _, PipelineInfo _ ->
+                    throw new IllegalArgumentException(now + ": " + target);
         };
     }
 
@@ -150,6 +168,9 @@ final class ObjectApplier {
                 switch (now) {
                     case NamespaceInfo namespace -> new NamespaceInfo(meta, namespace.name());
                     case StreamInfo stream -> new StreamInfo(meta, stream.name(), stream.spec());
+                    case PipelineInfo pipeline ->
+                            new PipelineInfo(
+                                    meta, pipeline.name(), pipeline.streamId(), pipeline.spec());
                     case GroupInfo group ->
                             new GroupInfo(meta, group.name(), group.streamId(), group.spec());
                 };
@@ -164,6 +185,7 @@ final class ObjectApplier {
                     editor.emit(new MetadataEvent.NamespaceDeleted(namespace));
             case StreamInfo stream -> partitions.remove(stream);
             case GroupInfo group -> partitions.remove(group);
+            case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));
         }
     }
 

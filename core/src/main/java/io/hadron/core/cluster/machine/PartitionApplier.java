@@ -55,8 +55,8 @@ final class PartitionApplier {
     }
 
     /**
-     * Creates control groups for the consumers of a stream, when it gets its first consumer group.
-     * They have the replicas and leaders of the partitions.
+     * Creates control groups for the consumers of a stream, when it gets its first consumer group
+     * or pipeline. They have the replicas and leaders of the partitions.
      */
     void addConsumers(StreamInfo stream) {
         if (isConsumed(stream)) {

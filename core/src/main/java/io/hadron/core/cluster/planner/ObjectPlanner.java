@@ -6,6 +6,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
+import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.placement.Drains;
@@ -24,6 +25,7 @@ import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
@@ -58,6 +60,7 @@ final class ObjectPlanner {
                             new Target.NamespaceTarget(namespace.labels());
                     case DesiredStream stream -> streamTarget(stream, (StreamInfo) now);
                     case DesiredGroup group -> groupTarget(group);
+                    case DesiredPipeline pipeline -> pipelineTarget(pipeline);
                 };
         return now == null ? create(wish, target) : change(wish, now, target);
     }
@@ -120,6 +123,8 @@ final class ObjectPlanner {
                     idKind(((StreamInfo) now).spec()) != idKind(wanted.spec());
             case Target.GroupTarget wanted ->
                     !((GroupInfo) now).spec().stream().equals(wanted.spec().stream());
+            case Target.PipelineTarget wanted ->
+                    !((PipelineInfo) now).spec().input().equals(wanted.spec().input());
         };
     }
 
@@ -229,6 +234,12 @@ final class ObjectPlanner {
         return new Target.GroupTarget(wish.labels(), spec);
     }
 
+    private Target pipelineTarget(DesiredPipeline wish) {
+        requireLevel(wish, "kind", "a pipeline", FeatureLevel.PIPELINES);
+        problems.addAll(StageRules.problems(wish));
+        return new Target.PipelineTarget(wish.labels(), wish.spec());
+    }
+
     private static List<String> lossOfChange(SchemaObject now, Target target) {
         List<String> losses = new ArrayList<>();
         if (now instanceof StreamInfo stream && target instanceof Target.StreamTarget next) {
@@ -253,6 +264,8 @@ final class ObjectPlanner {
             case StreamInfo stream -> List.of("all records of the stream are lost");
             case GroupInfo group ->
                     List.of("the group's progress on " + group.spec().stream() + " is lost");
+            case PipelineInfo _ ->
+                    List.of("the pipeline's open instances and its history are lost");
         };
     }
 

@@ -15,6 +15,7 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -57,6 +58,7 @@ final class Relations {
                 checkKept(change);
             }
         }
+        new PipelineRelations(state, planned, this::exists, problems).check();
         checkTotals();
     }
 
@@ -76,7 +78,7 @@ final class Relations {
                 checkStream(change, deadLetter, "deadLetter");
                 checkTakesLetters(change, deadLetter);
             }
-        } else if (change.action() == ChangeAction.REPLACE) {
+        } else if (change.action() == ChangeAction.REPLACE && change.ref().kind() == Kind.STREAM) {
             checkReplacedStreamUnused(change);
         }
     }
@@ -84,13 +86,7 @@ final class Relations {
     /** Two dead letters may have the same id, or none. */
     private void checkTakesLetters(PlannedChange group, ObjectName name) {
         QualifiedName stream = group.ref().qualified().sibling(name);
-        PlannedChange change = planned.get(ObjectRef.stream(stream));
-        StreamInfo now = state.stream(stream);
-        boolean outTable =
-                (change != null && change.target() instanceof Target.StreamTarget wanted)
-                        ? wanted.spec().dedupe() != null
-                        : now != null && now.spec().dedupe() != null;
-        if (outTable) {
+        if (isOutTable(state, planned, stream)) {
             problem(
                     ProblemCode.INVALID_VALUE,
                     group.origin().of("spec.deadLetter"),
@@ -100,6 +96,15 @@ final class Relations {
                             + " is an OutTable stream, which cannot take dead letters",
                     "name a stream of type Standard");
         }
+    }
+
+    static boolean isOutTable(
+            MetadataView state, Map<ObjectRef, PlannedChange> planned, QualifiedName stream) {
+        PlannedChange change = planned.get(ObjectRef.stream(stream));
+        StreamInfo now = state.stream(stream);
+        return (change != null && change.target() instanceof Target.StreamTarget wanted)
+                ? wanted.spec().dedupe() != null
+                : now != null && now.spec().dedupe() != null;
     }
 
     private void checkReplacedStreamUnused(PlannedChange stream) {
@@ -162,6 +167,7 @@ final class Relations {
             SortedMap<NamespaceName, ObjectRef> left = new TreeMap<>();
             state.streams().forEach(stream -> noteLeft(left, stream.ref()));
             state.groups().forEach(group -> noteLeft(left, group.ref()));
+            state.pipelines().forEach(pipeline -> noteLeft(left, pipeline.ref()));
             leftInNamespace = left;
         }
         return leftInNamespace;

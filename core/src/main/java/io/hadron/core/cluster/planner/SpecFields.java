@@ -5,8 +5,10 @@ import io.hadron.core.model.DurationText;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns objects into field paths and texts, to compare them. The paths are those of documents. */
@@ -26,6 +29,7 @@ final class SpecFields {
             case Target.NamespaceTarget(Labels labels) -> labels(labels);
             case Target.StreamTarget(Labels labels, StreamSpec spec) -> stream(labels, spec);
             case Target.GroupTarget(Labels labels, GroupSpec spec) -> group(labels, spec);
+            case Target.PipelineTarget(Labels labels, PipelineSpec spec) -> pipeline(labels, spec);
         };
     }
 
@@ -39,6 +43,8 @@ final class SpecFields {
             case SchemaObject.NamespaceInfo namespace -> new Target.NamespaceTarget(labels);
             case SchemaObject.StreamInfo stream -> new Target.StreamTarget(labels, stream.spec());
             case SchemaObject.GroupInfo group -> new Target.GroupTarget(labels, group.spec());
+            case SchemaObject.PipelineInfo pipeline ->
+                    new Target.PipelineTarget(labels, pipeline.spec());
         };
     }
 
@@ -98,6 +104,38 @@ final class SpecFields {
         fields.put("spec.start", spec.start().toString());
         fields.put("spec.openTransactions", spec.openTransactions().text());
         return fields;
+    }
+
+    private static Map<String, String> pipeline(Labels labels, PipelineSpec spec) {
+        Map<String, String> fields = labels(labels);
+        fields.put("spec.input", spec.input().value());
+        fields.put("spec.triggers", joined(spec.triggers()));
+        fields.put("spec.maxParallel", Integer.toString(spec.maxParallel()));
+        fields.put("spec.ordering", spec.ordering().text());
+        fields.put("spec.start", spec.start().toString());
+        fields.put("spec.history", Integer.toString(spec.history()));
+        putIfSet(fields, "spec.deadLetter", spec.deadLetter());
+        fields.put("spec.stages", joined(spec.stages().stream().map(StageSpec::name).toList()));
+        for (StageSpec stage : spec.stages()) {
+            String path = "spec.stages." + stage.name();
+            fields.put(path + ".after", joined(stage.after()));
+            fields.put(path + ".dependencies", joined(stage.dependencies()));
+            fields.put(
+                    path + ".outputs",
+                    joined(
+                            stage.outputs().stream()
+                                    .map(output -> output.name() + " to " + output.stream())
+                                    .toList()));
+            fields.put(path + ".timeout", DurationText.format(stage.timeout()));
+            fields.put(path + ".retry.maxAttempts", Integer.toString(stage.maxAttempts()));
+            fields.put(path + ".retry.backoff.from", DurationText.format(stage.backoff().from()));
+            fields.put(path + ".retry.backoff.to", DurationText.format(stage.backoff().to()));
+        }
+        return fields;
+    }
+
+    private static String joined(List<?> items) {
+        return items.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     private static @Nullable String text(@Nullable Duration duration) {

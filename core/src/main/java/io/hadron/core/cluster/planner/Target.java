@@ -2,6 +2,7 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StreamSpec;
 
 /** The complete spec of an object, with all defaults. */
@@ -13,4 +14,6 @@ public sealed interface Target {
     record StreamTarget(Labels labels, StreamSpec spec) implements Target {}
 
     record GroupTarget(Labels labels, GroupSpec spec) implements Target {}
+
+    record PipelineTarget(Labels labels, PipelineSpec spec) implements Target {}
 }

@@ -100,7 +100,8 @@ public final class MetadataEditor {
             case NAMESPACE -> tables.namespaces.get(ref.namespaceName());
             case STREAM -> tables.streamNames.get(ref.qualified());
             case GROUP -> tables.groupNames.get(ref.qualified());
-            case PIPELINE, USER, TOKEN -> null;
+            case PIPELINE -> tables.pipelineNames.get(ref.qualified());
+            case USER, TOKEN -> null;
         };
     }
 

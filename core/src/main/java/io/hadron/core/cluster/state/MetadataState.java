@@ -18,6 +18,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.ArrayList;
@@ -99,6 +100,7 @@ public final class MetadataState implements MetadataView {
         tables.namespaces.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.streams.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.groups.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
+        tables.pipelines.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.controlGroups
                 .values()
                 .forEach(group -> all.add(new StateEntry.ControlGroupEntry(group)));
@@ -198,12 +200,28 @@ public final class MetadataState implements MetadataView {
     }
 
     @Override
+    public @Nullable PipelineInfo pipeline(QualifiedName name) {
+        return tables.pipelineNames.get(name);
+    }
+
+    @Override
+    public @Nullable PipelineInfo pipeline(ObjectId id) {
+        return tables.pipelines.get(id);
+    }
+
+    @Override
+    public Collection<PipelineInfo> pipelines() {
+        return tables.pipelines.values();
+    }
+
+    @Override
     public @Nullable SchemaObject object(ObjectRef ref) {
         return switch (ref.kind()) {
             case NAMESPACE -> namespace(ref.namespaceName());
             case STREAM -> stream(ref.qualified());
             case GROUP -> group(ref.qualified());
-            case PIPELINE, USER, TOKEN -> null;
+            case PIPELINE -> pipeline(ref.qualified());
+            case USER, TOKEN -> null;
         };
     }
 

@@ -14,6 +14,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.Comparator;
@@ -29,6 +30,7 @@ final class Tables {
     SortedTree<NamespaceName, NamespaceInfo> namespaces = SortedTree.empty();
     SortedTree<ObjectId, StreamInfo> streams = SortedTree.empty();
     SortedTree<ObjectId, GroupInfo> groups = SortedTree.empty();
+    SortedTree<ObjectId, PipelineInfo> pipelines = SortedTree.empty();
     SortedTree<ControlGroupId, ControlGroup> controlGroups = SortedTree.empty();
     SortedTree<ObjectId, Tombstone> tombstones = SortedTree.empty();
     SortedTree<Long, CompletedRequest> requests = SortedTree.empty();
@@ -37,6 +39,7 @@ final class Tables {
 
     SortedTree<QualifiedName, StreamInfo> streamNames = SortedTree.empty();
     SortedTree<QualifiedName, GroupInfo> groupNames = SortedTree.empty();
+    SortedTree<QualifiedName, PipelineInfo> pipelineNames = SortedTree.empty();
     SortedTree<StreamGroupKey, GroupInfo> streamGroups = SortedTree.empty();
     SortedTree<PartitionKey, ControlGroup> partitions = SortedTree.empty();
     SortedTree<String, CompletedRequest> requestIds = SortedTree.empty();
@@ -57,6 +60,8 @@ final class Tables {
         audit = from.audit;
         streamNames = from.streamNames;
         groupNames = from.groupNames;
+        pipelines = from.pipelines;
+        pipelineNames = from.pipelineNames;
         streamGroups = from.streamGroups;
         partitions = from.partitions;
         requestIds = from.requestIds;
@@ -123,6 +128,10 @@ final class Tables {
                 groupNames = groupNames.upsert(group.name(), group);
                 streamGroups = streamGroups.upsert(StreamGroupKey.of(group), group);
             }
+            case PipelineInfo pipeline -> {
+                pipelines = pipelines.upsert(pipeline.id(), pipeline);
+                pipelineNames = pipelineNames.upsert(pipeline.name(), pipeline);
+            }
         }
     }
 
@@ -137,6 +146,10 @@ final class Tables {
                 groups = groups.remove(group.id());
                 groupNames = groupNames.remove(group.name());
                 streamGroups = streamGroups.remove(StreamGroupKey.of(group));
+            }
+            case PipelineInfo pipeline -> {
+                pipelines = pipelines.remove(pipeline.id());
+                pipelineNames = pipelineNames.remove(pipeline.name());
             }
         }
     }

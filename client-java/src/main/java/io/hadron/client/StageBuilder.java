@@ -1,0 +1,29 @@
+package io.hadron.client;
+
+/** Builds a worker for one stage of a pipeline. Not thread-safe. */
+public interface StageBuilder {
+    /**
+     * Sets the number of handlers that run at the same time; the default is 16. The worker also
+     * holds up to this many waiting tasks of each partition.
+     *
+     * @param tasks 1 to 4,096
+     */
+    StageBuilder maxInFlight(int tasks);
+
+    /**
+     * Sets the name that timelines show; the default is the client's name. At most 100 characters.
+     */
+    StageBuilder name(String name);
+
+    /** Sets the listener for exceptions of the handler and for refused results. */
+    StageBuilder onError(ErrorListener listener);
+
+    /**
+     * Starts the worker. It goes on over leader changes and new revisions, and waits if the
+     * pipeline is deleted.
+     *
+     * @throws HadronException.NotFound if the pipeline or the stage does not exist
+     * @throws IllegalStateException on a thread of the client, which must not wait
+     */
+    StageWorker handle(StageHandler handler);
+}

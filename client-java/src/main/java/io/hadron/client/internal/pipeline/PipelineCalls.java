@@ -1,0 +1,388 @@
+package io.hadron.client.internal.pipeline;
+
+import com.google.protobuf.ByteString;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.Change;
+import io.hadron.client.admin.InstanceFilter;
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.PipelineAdmin;
+import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.InstanceRow;
+import io.hadron.proto.wire.InstancesRequest;
+import io.hadron.proto.wire.InstancesResponse;
+import io.hadron.proto.wire.PipelineAt;
+import io.hadron.proto.wire.PipelineFigures;
+import io.hadron.proto.wire.PipelineFindRequest;
+import io.hadron.proto.wire.PipelineFindResponse;
+import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.PipelineOrder;
+import io.hadron.proto.wire.PipelineOrderRequest;
+import io.hadron.proto.wire.PipelineOrderResponse;
+import io.hadron.proto.wire.StreamInfo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The administration of pipelines. Each partition's leader answers for its own instances. */
+public final class PipelineCalls implements PipelineAdmin {
+    private static final Pattern ID = Pattern.compile("([0-9]{1,9})/([0-9]{1,18})(#[0-9]+)?");
+
+    /** A partition that has not answered by then is left out of the figures. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private static final Duration APPLY_PATIENCE = Duration.ofSeconds(5);
+
+    /**
+     * Partitions that are asked at the same time. A node limits the open requests of a connection.
+     */
+    private static final int AT_ONCE = 128;
+
+    private final Lane lane;
+
+    private record Place(int partition, long offset) {}
+
+    public PipelineCalls(Lane lane) {
+        this.lane = lane;
+    }
+
+    /** Runs on the event loop. */
+    static CompletableFuture<PipelineHead> find(Lane lane, StreamName pipeline) {
+        PipelineFindRequest request =
+                PipelineFindRequest.newBuilder()
+                        .setNamespace(pipeline.namespace())
+                        .setName(pipeline.name())
+                        .build();
+        return lane.call(Method.PIPELINE_FIND, request, PipelineFindResponse.parser())
+                .thenApply(found -> noted(lane, found.getPipelines(0)));
+    }
+
+    static PipelineAt at(PipelineHead pipeline, long group) {
+        return PipelineAt.newBuilder()
+                .setGroup(group)
+                .setPipeline(pipeline.getId())
+                .setRevision(pipeline.getRevision())
+                .build();
+    }
+
+    private PipelineHead find(String pipeline) {
+        StreamName name = StreamName.parse(pipeline);
+        return await(() -> find(lane, name));
+    }
+
+    /**
+     * Waits until the leaders follow the changed pipelines, so that an event that is published next
+     * finds the new revision.
+     */
+    public void awaitLeaders(List<Change> changes) {
+        for (Change change : changes) {
+            if (change.object().kind().equals("Pipeline") && !change.action().equals("delete")) {
+                String name = change.object().namespace() + "/" + change.object().name();
+                try {
+                    Set<Integer> late = describe(find(name), APPLY_PATIENCE).unanswered().keySet();
+                    if (!late.isEmpty()) {
+                        lane.notices()
+                                .tell(
+                                        "the pipeline "
+                                                + name
+                                                + " is applied, but the partitions "
+                                                + late
+                                                + " of its input do not follow it yet");
+                    }
+                } catch (HadronException e) {
+                    lane.notices()
+                            .tell(
+                                    "the pipeline "
+                                            + name
+                                            + " is applied, but its partitions cannot be asked: "
+                                            + e.getMessage());
+                }
+            }
+        }
+    }
+
+    // ------------------------------------------------------------------ questions
+
+    @Override
+    public List<PipelineInfo> list(String namespace) {
+        PipelineFindRequest request =
+                PipelineFindRequest.newBuilder().setNamespace(namespace).build();
+        return await(() -> lane.call(Method.PIPELINE_FIND, request, PipelineFindResponse.parser()))
+                .getPipelinesList()
+                .stream()
+                .sorted(Comparator.comparing(PipelineHead::getName))
+                .map(pipeline -> describe(pipeline.getName()))
+                .toList();
+    }
+
+    @Override
+    public PipelineInfo describe(String pipeline) {
+        return describe(find(pipeline), PATIENCE);
+    }
+
+    private PipelineInfo describe(PipelineHead pipeline, Duration patience) {
+        List<PipelineFigures> parts = new ArrayList<>();
+        Map<Integer, String> unanswered = new TreeMap<>();
+        StreamName input = StreamName.parse(pipeline.getInput());
+        eachPartition(
+                pipeline,
+                partition ->
+                        lane.retrying(
+                                        "asking " + input + "/" + partition,
+                                        patience,
+                                        () ->
+                                                lane.route(input, partition)
+                                                        .thenCompose(to ->
+                                                                Calls.send(
+                                                                        to.connection(),
+                                                                        Method.PIPELINE_FIGURES,
+                                                                        at(pipeline, to.group()),
+                                                                        PipelineFigures.parser(),
+                                                                        patience))
+                                                        .whenComplete((answer, error) -> {
+                                                            if (error != null) {
+                                                                lane.doubt(
+                                                                        input,
+                                                                        partition,
+                                                                        Calls.errorOf(error));
+                                                            }
+                                                        }))
+                                .handle((figures, failure) ->
+                                        failure == null
+                                                ? parts.add(figures)
+                                                : unanswered.put(
+                                                        partition,
+                                                        Calls.errorOf(failure).fault().message())));
+        return PipelinesFromWire.pipeline(pipeline, parts, unanswered);
+    }
+
+    @Override
+    public List<InstanceInfo> instances(String name, InstanceFilter filter) {
+        PipelineHead pipeline = find(name);
+        InstancesRequest.Builder request =
+                InstancesRequest.newBuilder()
+                        .setParked(filter.parked())
+                        .setOpen(filter.open())
+                        .setStage(filter.stage());
+        if (filter.key() != null) {
+            request.setKey(ByteString.copyFromUtf8(filter.key()));
+        }
+        List<InstanceInfo> found = new ArrayList<>();
+        for (int partition = 0; partition < pipeline.getPartitions(); partition++) {
+            request.setFrom(0);
+            for (boolean more = true; more && found.size() < filter.limit(); ) {
+                InstancesResponse page =
+                        instances(
+                                pipeline,
+                                partition,
+                                request.setLimit(filter.limit() - found.size()).build());
+                for (InstanceRow row : page.getInstancesList()) {
+                    found.add(PipelinesFromWire.instance(partition, row, page.getNowMs()));
+                }
+                more = page.hasNext();
+                request.setFrom(page.getNext());
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    private InstancesResponse instances(
+            PipelineHead pipeline, int partition, InstancesRequest request) {
+        return await(() ->
+                lane.callLeader(
+                        new Lane.LeaderCall<>(
+                                Method.PIPELINE_INSTANCES,
+                                StreamName.parse(pipeline.getInput()),
+                                partition,
+                                InstancesResponse.parser()),
+                        group -> request.toBuilder().setAt(at(pipeline, group)).build()));
+    }
+
+    @Override
+    public InstanceInfo instance(String pipeline, String id) {
+        return instance(find(pipeline), id);
+    }
+
+    private InstanceInfo instance(PipelineHead pipeline, String id) {
+        Place place = place(pipeline, id);
+        InstancesResponse answer =
+                instances(
+                        pipeline,
+                        place.partition,
+                        InstancesRequest.newBuilder().setFrom(place.offset).setExact(true).build());
+        if (answer.getInstancesCount() == 0) {
+            throw unknown(pipeline, id);
+        }
+        return PipelinesFromWire.instance(
+                place.partition, answer.getInstances(0), answer.getNowMs());
+    }
+
+    private static Place place(PipelineHead pipeline, String id) {
+        Matcher parts = ID.matcher(id);
+        if (!parts.matches()) {
+            throw Failures.of(
+                    ErrorCode.INVALID_NAME,
+                    "an instance is named PARTITION/OFFSET, such as 3/4711, not " + id);
+        }
+        Place place = new Place(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)));
+        if (place.partition >= pipeline.getPartitions()) {
+            throw unknown(pipeline, id);
+        }
+        return place;
+    }
+
+    private static HadronException unknown(PipelineHead pipeline, String id) {
+        return Failures.of(
+                ErrorCode.UNKNOWN_INSTANCE,
+                "there is no instance " + pipeline.getName() + " " + id);
+    }
+
+    // ------------------------------------------------------------------ orders
+
+    @Override
+    public boolean retry(String pipeline, String id) {
+        return order(find(pipeline), id, request(PipelineOrder.ORDER_RETRY)).getChanged() > 0;
+    }
+
+    @Override
+    public void cancel(String pipeline, String id) {
+        order(find(pipeline), id, request(PipelineOrder.ORDER_CANCEL));
+    }
+
+    @Override
+    public String rerun(String name, String id, String fromStage) {
+        PipelineHead pipeline = find(name);
+        InstanceInfo before = instance(pipeline, id);
+        order(
+                pipeline,
+                id,
+                request(PipelineOrder.ORDER_RERUN).setStage(fromStage).setRun(before.run()));
+        return before.id() + "#" + (before.run() + 1);
+    }
+
+    @Override
+    public long retryParked(String pipeline, String stage) {
+        return orderAll(
+                pipeline, request(PipelineOrder.ORDER_RETRY).setAllParked(true).setStage(stage));
+    }
+
+    @Override
+    public long cancelParked(String pipeline, String stage) {
+        return orderAll(
+                pipeline, request(PipelineOrder.ORDER_CANCEL).setAllParked(true).setStage(stage));
+    }
+
+    @Override
+    public void pause(String pipeline) {
+        orderAll(pipeline, request(PipelineOrder.ORDER_PAUSE));
+    }
+
+    @Override
+    public void resume(String pipeline) {
+        orderAll(pipeline, request(PipelineOrder.ORDER_RESUME));
+    }
+
+    private static PipelineOrderRequest.Builder request(PipelineOrder order) {
+        return PipelineOrderRequest.newBuilder().setOrder(order);
+    }
+
+    private PipelineOrderResponse order(
+            PipelineHead pipeline, String id, PipelineOrderRequest.Builder request) {
+        Place place = place(pipeline, id);
+        return await(
+                () -> order(pipeline, place.partition, request.setOffset(place.offset).build()));
+    }
+
+    private long orderAll(String name, PipelineOrderRequest.Builder request) {
+        PipelineHead pipeline = find(name);
+        String stage = request.getStage();
+        if (!stage.isEmpty()
+                && !pipeline.getStagesList().contains(stage)
+                && describe(pipeline, PATIENCE).stages().stream()
+                        .noneMatch(known -> known.name().equals(stage))) {
+            throw Failures.of(
+                    ErrorCode.UNKNOWN_STAGE,
+                    pipeline.getName()
+                            + " has no stage "
+                            + stage
+                            + "; it has "
+                            + String.join(", ", pipeline.getStagesList()));
+        }
+        AtomicLong changed = new AtomicLong();
+        eachPartition(
+                pipeline, partition -> orderPages(pipeline, partition, request.build(), changed));
+        return changed.get();
+    }
+
+    private CompletableFuture<?> orderPages(
+            PipelineHead pipeline,
+            int partition,
+            PipelineOrderRequest request,
+            AtomicLong changed) {
+        return order(pipeline, partition, request)
+                .thenCompose(page -> {
+                    changed.addAndGet(page.getChanged());
+                    return page.hasNext()
+                            ? orderPages(
+                                    pipeline,
+                                    partition,
+                                    request.toBuilder().setOffset(page.getNext()).build(),
+                                    changed)
+                            : CompletableFuture.completedFuture(null);
+                });
+    }
+
+    private CompletableFuture<PipelineOrderResponse> order(
+            PipelineHead pipeline, int partition, PipelineOrderRequest request) {
+        return lane.callLeader(
+                new Lane.LeaderCall<>(
+                        Method.PIPELINE_ORDER,
+                        StreamName.parse(pipeline.getInput()),
+                        partition,
+                        PipelineOrderResponse.parser()),
+                group -> request.toBuilder().setAt(at(pipeline, group)).build());
+    }
+
+    /** Runs a call for each partition on the event loop, and waits for all. */
+    private void eachPartition(PipelineHead pipeline, IntFunction<CompletableFuture<?>> call) {
+        for (int first = 0; first < pipeline.getPartitions(); first += AT_ONCE) {
+            IntStream some =
+                    IntStream.range(first, Math.min(pipeline.getPartitions(), first + AT_ONCE));
+            await(() ->
+                    CompletableFuture.allOf(
+                            some.mapToObj(call).toArray(CompletableFuture<?>[]::new)));
+        }
+    }
+
+    /** Refreshes the cached input if it lacks partitions that were added. */
+    private static PipelineHead noted(Lane lane, PipelineHead pipeline) {
+        StreamName input = StreamName.parse(pipeline.getInput());
+        StreamInfo known = lane.known(input);
+        if (known != null && known.getPartitionsCount() < pipeline.getPartitions()) {
+            lane.doubt(input);
+        }
+        return pipeline;
+    }
+
+    private <T> T await(Supplier<CompletableFuture<T>> action) {
+        lane.refuseOnClientThread("a call about pipelines");
+        return Calls.await(
+                CompletableFuture.supplyAsync(action, lane.loop()).thenCompose(result -> result));
+    }
+}

@@ -1,0 +1,148 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.PipelineInfo;
+import io.hadron.proto.wire.InstanceNote;
+import io.hadron.proto.wire.InstanceRow;
+import io.hadron.proto.wire.InstanceStage;
+import io.hadron.proto.wire.PipelineFigures;
+import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.StageFigures;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the answers about pipelines to the types of the API. */
+final class PipelinesFromWire {
+    private PipelinesFromWire() {}
+
+    static PipelineInfo pipeline(
+            PipelineHead head, List<PipelineFigures> parts, Map<Integer, String> unanswered) {
+        Map<String, List<StageFigures>> stages = new LinkedHashMap<>();
+        head.getStagesList().forEach(stage -> stages.put(stage, new ArrayList<>()));
+        parts.forEach(part ->
+                part.getStagesList()
+                        .forEach(stage ->
+                                stages.computeIfAbsent(stage.getName(), name -> new ArrayList<>())
+                                        .add(stage)));
+        PipelineInfo.Instances instances =
+                new PipelineInfo.Instances(
+                        sum(parts, PipelineFigures::getOpen),
+                        sum(parts, PipelineFigures::getRunning),
+                        sum(parts, PipelineFigures::getParked),
+                        sum(parts, PipelineFigures::getStarted),
+                        sum(parts, PipelineFigures::getDone),
+                        sum(parts, PipelineFigures::getCancelled),
+                        sum(parts, PipelineFigures::getDeadLettered),
+                        sum(parts, PipelineFigures::getLost));
+        return new PipelineInfo(
+                head.getName(),
+                head.getInput(),
+                head.getRevision(),
+                parts.stream().anyMatch(PipelineFigures::getPaused),
+                sum(parts, PipelineFigures::getLag),
+                sum(parts, PipelineFigures::getUnplaced),
+                instances,
+                stages.entrySet().stream()
+                        .map(stage -> stage(stage.getKey(), stage.getValue()))
+                        .toList(),
+                parts.stream()
+                        .map(PipelineFigures::getProblem)
+                        .filter(problem -> !problem.isEmpty())
+                        .distinct()
+                        .toList(),
+                Collections.unmodifiableMap(unanswered));
+    }
+
+    private static PipelineInfo.Stage stage(String name, List<StageFigures> parts) {
+        // A worker is on every partition, and several workers may have one name.
+        Map<String, Long> most = new TreeMap<>();
+        parts.forEach(part ->
+                part.getWorkersList().stream()
+                        .collect(Collectors.groupingBy(worker -> worker, Collectors.counting()))
+                        .forEach((worker, count) -> most.merge(worker, count, Math::max)));
+        List<String> workers =
+                most.entrySet().stream()
+                        .flatMap(worker ->
+                                Collections.nCopies(worker.getValue().intValue(), worker.getKey())
+                                        .stream())
+                        .toList();
+        return new PipelineInfo.Stage(
+                name,
+                sum(parts, StageFigures::getWaiting),
+                sum(parts, StageFigures::getBackingOff),
+                sum(parts, StageFigures::getInFlight),
+                sum(parts, StageFigures::getParked),
+                sum(parts, StageFigures::getDone),
+                sum(parts, StageFigures::getFailed),
+                Duration.ofMillis(
+                        parts.stream().mapToLong(StageFigures::getOldestAgeMs).max().orElse(0)),
+                workers);
+    }
+
+    private static <T> long sum(List<T> parts, ToLongFunction<T> figure) {
+        return parts.stream().mapToLong(figure).sum();
+    }
+
+    static InstanceInfo instance(int partition, InstanceRow row, long nowMs) {
+        boolean ended = List.of("DONE", "CANCELLED", "DEAD_LETTERED").contains(row.getPhase());
+        return new InstanceInfo(
+                partition + "/" + row.getOffset(),
+                row.getRun(),
+                row.getPhase(),
+                row.getRevision(),
+                new InstanceInfo.Origin(
+                        row.hasKey() ? row.getKey() : null,
+                        row.hasType() ? row.getType() : null,
+                        row.hasEventId() ? row.getEventId() : null),
+                Instant.ofEpochMilli(row.getStartedMs()),
+                ended ? time(row.getTimeMs()) : null,
+                ended ? null : time(row.getTimeMs()),
+                row.hasBehind() ? partition + "/" + row.getBehind() : null,
+                row.getStagesList().stream().map(PipelinesFromWire::stage).toList(),
+                row.getNotesList().stream().map(PipelinesFromWire::step).toList(),
+                Instant.ofEpochMilli(nowMs));
+    }
+
+    private static InstanceInfo.Stage stage(InstanceStage stage) {
+        return new InstanceInfo.Stage(
+                stage.getName(),
+                stage.getState(),
+                stage.getAttempts(),
+                time(stage.getAtMs()),
+                stage.getWorker(),
+                List.copyOf(stage.getWaitsForList()),
+                stage.getOutputsList().stream()
+                        .map(output ->
+                                new InstanceInfo.Output(
+                                        output.getName(),
+                                        output.getStream(),
+                                        output.getPartition(),
+                                        output.getOffset() != -1,
+                                        Math.max(-1, output.getOffset())))
+                        .toList());
+    }
+
+    private static InstanceInfo.Step step(InstanceNote note) {
+        return new InstanceInfo.Step(
+                Instant.ofEpochMilli(note.getAtMs()),
+                note.getKind(),
+                note.getStage(),
+                note.getAttempt(),
+                Duration.ofMillis(note.getTookMs()),
+                note.getWho(),
+                note.getText());
+    }
+
+    private static @Nullable Instant time(long ms) {
+        return ms == 0 ? null : Instant.ofEpochMilli(ms);
+    }
+}

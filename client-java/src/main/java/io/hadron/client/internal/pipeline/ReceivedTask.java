@@ -1,0 +1,295 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.Event;
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.StageOutcome;
+import io.hadron.client.StageTask;
+import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.SingleRecords;
+import io.hadron.client.internal.topic.TopicRules;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
+import io.hadron.proto.wire.TaskHead;
+import io.hadron.proto.wire.TaskOutput;
+import io.hadron.proto.wire.TaskReport;
+import io.hadron.proto.wire.TaskReportKind;
+import io.hadron.proto.wire.TaskShape;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A task from its arrival to its last report. Used on a handler's thread. */
+final class ReceivedTask implements StageTask {
+    /** After this time in the buffer, the leader may have given the task to an idle worker. */
+    private static final long SURE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final int REASON_LENGTH = 200;
+    private static final List<String> TRACE_HEADERS =
+            List.of("traceparent", "tracestate", "ce_traceparent", "ce_tracestate");
+
+    private final StageSession session;
+    private final StageSettings settings;
+    private final TaskHead head;
+    private final List<String> outputs;
+    private final long timeoutMs;
+    private final Message root;
+    private final Map<String, Message> inputs;
+    private long sinceNanos = System.nanoTime();
+    private volatile boolean ended;
+
+    ReceivedTask(
+            StageSession session,
+            TaskHead head,
+            TaskShape shape,
+            Message root,
+            Map<String, Message> inputs) {
+        this.session = session;
+        this.settings = session.worker.settings();
+        this.head = head;
+        this.outputs = shape.getOutputsList();
+        this.timeoutMs = shape.getTimeoutMs();
+        this.root = root;
+        this.inputs = inputs;
+    }
+
+    @Override
+    public String pipeline() {
+        return session.pipeline.getName();
+    }
+
+    @Override
+    public String stage() {
+        return settings.stage();
+    }
+
+    @Override
+    public String instance() {
+        return session.partition
+                + "/"
+                + head.getOffset()
+                + (head.getRun() > 1 ? "#" + head.getRun() : "");
+    }
+
+    @Override
+    public int attempt() {
+        return head.getAttempt();
+    }
+
+    /** Holds the pipeline's id, because a stream that is created again has the same offsets. */
+    @Override
+    public String idempotencyKey() {
+        return pipeline() + "@" + session.pipeline.getId() + "/" + instance() + "/" + stage();
+    }
+
+    @Override
+    public Message root() {
+        return root;
+    }
+
+    @Override
+    public Map<String, Message> inputs() {
+        return inputs;
+    }
+
+    @Override
+    public List<String> outputs() {
+        return outputs;
+    }
+
+    @Override
+    public Duration timeout() {
+        return Duration.ofMillis(timeoutMs);
+    }
+
+    @Override
+    public void extend(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("time is negative: " + time);
+        }
+        settings.lane().refuseOnClientThread("extend(time)");
+        HadronException refusal =
+                ask(
+                        report(TaskReportKind.TASK_EXTEND)
+                                .setDelayMs(TimeUnit.MILLISECONDS.convert(time)));
+        if (refusal != null) {
+            throw Failures.of(ErrorCode.STALE_DELIVERY, refusal.fault().message());
+        }
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Begins the attempt. Returns false if the task is no longer with this worker. */
+    boolean take() {
+        boolean sure = !head.getConfirm() && System.nanoTime() - sinceNanos < SURE_NANOS;
+        if (session.isEnded() || (!sure && ask(report(TaskReportKind.TASK_TAKE_DURABLY)) != null)) {
+            return false;
+        }
+        if (sure) {
+            send(report(TaskReportKind.TASK_TAKE), refusal -> {});
+        }
+        sinceNanos = System.nanoTime();
+        return true;
+    }
+
+    void giveBack() {
+        send(report(TaskReportKind.TASK_RETURN), refusal -> {});
+    }
+
+    void end(StageOutcome outcome) {
+        if (outcome instanceof StageOutcome.Done done) {
+            complete(done);
+        } else if (outcome instanceof StageOutcome.RetryLater retry) {
+            TaskReport.Builder report = last(TaskReportKind.TASK_RETRY, retry.reason());
+            if (retry.delay() != null) {
+                report.setDelayMs(TimeUnit.MILLISECONDS.convert(retry.delay()));
+            }
+            send(report, this::answered);
+        } else {
+            send(
+                    last(TaskReportKind.TASK_REJECT, ((StageOutcome.Reject) outcome).reason()),
+                    this::answered);
+        }
+    }
+
+    private void complete(StageOutcome.Done done) {
+        List<ByteBuffer> payload = new ArrayList<>(outputs.size());
+        List<TaskOutput> heads = new ArrayList<>(outputs.size());
+        long bytes = 0;
+        try {
+            if (done.outputs().size() != outputs.size()
+                    || !done.outputs().keySet().containsAll(outputs)) {
+                throw Failures.of(
+                        ErrorCode.OUTPUTS_MISMATCH,
+                        "the stage declares the outputs "
+                                + outputs
+                                + ", but got "
+                                + done.outputs().keySet());
+            }
+            for (Map.Entry<String, Event> output : done.outputs().entrySet()) {
+                TaskOutput.Builder name = TaskOutput.newBuilder().setName(output.getKey());
+                if (output.getValue().partition() != Event.ANY_PARTITION) {
+                    name.setPartition(output.getValue().partition());
+                }
+                heads.add(name.build());
+                payload.add(
+                        SingleRecords.write(
+                                output.getValue(), headers(output.getKey(), output.getValue())));
+                bytes += payload.get(payload.size() - 1).remaining();
+            }
+            done.notices()
+                    .forEach(notice ->
+                            TopicRules.check(settings.lane(), notice.topic(), notice.event()));
+            if (bytes > session.maxBytes()) {
+                throw Failures.of(
+                        ErrorCode.RECORD_TOO_LARGE,
+                        "the outputs have "
+                                + bytes
+                                + " bytes together, the node's limits.maxBatch is "
+                                + session.maxBytes());
+            }
+        } catch (RuntimeException e) {
+            answered(Calls.errorOf(e));
+            String reason =
+                    e instanceof HadronException known
+                            ? known.fault().message() + " [" + known.code() + "]"
+                            : e.toString();
+            send(last(TaskReportKind.TASK_RETRY, reason), this::answered);
+            return;
+        }
+        TaskReport report = last(TaskReportKind.TASK_COMPLETE, "").addAllOutputs(heads).build();
+        session.report(
+                new StageSession.Report(
+                        this,
+                        report,
+                        payload,
+                        !done.notices().isEmpty(),
+                        refusal -> {
+                            answered(refusal);
+                            if (refusal == null) {
+                                done.notices().forEach(this::publish);
+                            }
+                        }));
+    }
+
+    private void publish(StageOutcome.Notice notice) {
+        try {
+            settings.topics().get().publish(notice.topic(), notice.event());
+        } catch (HadronException e) {
+            settings.reports().report("a notice of " + settings + " for " + instance(), e);
+        }
+    }
+
+    /**
+     * Returns the headers of an output, with the origin and the trace of the instance as defaults.
+     */
+    private List<RecordHeader> headers(String output, Event event) {
+        if (event.type() == null && event.headers().isEmpty() && root.headers().isEmpty()) {
+            return List.of();
+        }
+        String id = instance() + "/" + stage() + "." + output;
+        String source = "/" + pipeline() + "/" + stage();
+        List<RecordHeader> headers = new ArrayList<>(event.publishedHeaders(() -> id, source));
+        // A plain record with a type, as the command line makes it, becomes a whole CloudEvent.
+        if (event.type() == null && has(headers, ReservedHeaders.TYPE)) {
+            addIfAbsent(headers, "ce_specversion", "1.0");
+            addIfAbsent(headers, ReservedHeaders.ID, id);
+            addIfAbsent(headers, "ce_source", source);
+        }
+        if (TRACE_HEADERS.stream().noneMatch(name -> has(headers, name))) {
+            root.headers().stream()
+                    .filter(header -> TRACE_HEADERS.contains(header.key()))
+                    .forEach(headers::add);
+        }
+        return headers;
+    }
+
+    private static boolean has(List<RecordHeader> headers, String name) {
+        return headers.stream().anyMatch(header -> header.key().equals(name));
+    }
+
+    private static void addIfAbsent(List<RecordHeader> headers, String name, String value) {
+        if (!has(headers, name)) {
+            headers.add(new RecordHeader(name, value.getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    private void answered(@Nullable HadronException refusal) {
+        if (refusal != null) {
+            settings.reports().report("the result of " + settings + " for " + instance(), refusal);
+        }
+    }
+
+    private TaskReport.Builder report(TaskReportKind kind) {
+        return TaskReport.newBuilder().setToken(head.getToken()).setKind(kind);
+    }
+
+    private TaskReport.Builder last(TaskReportKind kind, String reason) {
+        ended = true;
+        return report(kind)
+                .setTookMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos))
+                .setReason(reason.substring(0, Math.min(reason.length(), REASON_LENGTH + 1)));
+    }
+
+    private void send(TaskReport.Builder report, Consumer<@Nullable HadronException> answer) {
+        session.report(new StageSession.Report(this, report.build(), List.of(), false, answer));
+    }
+
+    private @Nullable HadronException ask(TaskReport.Builder report) {
+        CompletableFuture<Optional<HadronException>> answer = new CompletableFuture<>();
+        send(report, refusal -> answer.complete(Optional.ofNullable(refusal)));
+        return Calls.await(answer).orElse(null);
+    }
+}

@@ -1,0 +1,165 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.LeaderSeeker;
+import io.hadron.client.internal.cluster.Route;
+import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.Frame;
+import io.hadron.client.internal.net.ReplyHandler;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.StageOpenRequest;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a worker's channel to one partition open: finds the leader, and opens a new session when
+ * one ends. Runs on the event loop.
+ */
+final class StageChannel implements LeaderSeeker.Seeking {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long ABSENT_MS = 1_000;
+
+    private final RunningWorker worker;
+    private final PipelineHead pipeline;
+    private final int partition;
+    private final LeaderSeeker leader;
+    private final Lane lane;
+    private @Nullable StageSession session;
+    private boolean open;
+    private boolean lackedStage;
+    private boolean closed;
+
+    StageChannel(RunningWorker worker, PipelineHead pipeline, int partition) {
+        this.worker = worker;
+        this.pipeline = pipeline;
+        this.partition = partition;
+        this.lane = worker.settings().lane();
+        this.leader =
+                new LeaderSeeker(lane, StreamName.parse(pipeline.getInput()), partition, this);
+    }
+
+    void start() {
+        leader.seek();
+    }
+
+    boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public boolean needsLeader() {
+        return !closed && session == null;
+    }
+
+    @Override
+    public void found(Route route) {
+        if (!needsLeader()) {
+            return;
+        }
+        StageSettings settings = worker.settings();
+        StageOpenRequest request =
+                StageOpenRequest.newBuilder()
+                        .setAt(PipelineCalls.at(pipeline, route.group()))
+                        .setStage(settings.stage())
+                        .setWorker(settings.name())
+                        .setWindow(settings.maxInFlight())
+                        .build();
+        StageSession next =
+                new StageSession(worker, pipeline, partition, route.connection(), this::lost);
+        session = next;
+        next.channel(
+                route.connection()
+                        .open(
+                                Method.STAGE_OPEN,
+                                request,
+                                TIMEOUT,
+                                new ReplyHandler() {
+                                    @Override
+                                    public void replied(Frame frame) {
+                                        open = true;
+                                        leader.worked();
+                                        worker.opened();
+                                    }
+
+                                    @Override
+                                    public void failed(HadronException error) {
+                                        next.ended(error);
+                                    }
+                                },
+                                next));
+    }
+
+    private void lost(StageSession ended, HadronException why) {
+        if (session != ended || closed) {
+            return;
+        }
+        boolean wasOpen = open;
+        session = null;
+        open = false;
+        if (why.code() == ErrorCode.UNKNOWN_STAGE) {
+            worker.lacksStage(!lackedStage);
+            lackedStage = true;
+            lane.later(ABSENT_MS, leader::seek);
+        } else if (!why.retryable()) {
+            failed(why);
+        } else {
+            if (!wasOpen) {
+                delayed(why);
+            }
+            leader.again(why);
+        }
+    }
+
+    @Override
+    public void delayed(HadronException why) {
+        worker.notNow(why);
+        if (why.code() == ErrorCode.UNAVAILABLE) {
+            worker.findSoon();
+        }
+    }
+
+    @Override
+    public void failed(HadronException why) {
+        worker.notNow(why);
+        worker.find();
+        lane.later(ABSENT_MS, leader::seek);
+    }
+
+    /**
+     * The old leader normally ends the session itself. If it does not answer, this side ends it.
+     */
+    @Override
+    public void moved(Route from) {
+        StageSession current = session;
+        if (current != null) {
+            lane.later(LeaderSeeker.GRACE_MS, () -> current.abandon(LeaderSeeker.silent(from)));
+        }
+    }
+
+    /** Asks for no further tasks. */
+    void drain() {
+        closed = true;
+        leader.close();
+        if (session != null) {
+            session.drain();
+        }
+    }
+
+    /** Returns a future that completes when all reports are answered. */
+    CompletableFuture<Void> finish() {
+        return session == null ? CompletableFuture.completedFuture(null) : session.finish();
+    }
+
+    void close() {
+        closed = true;
+        leader.close();
+        if (session != null) {
+            session.abandon(Failures.of(ErrorCode.CANCELLED, "the worker is closed"));
+        }
+    }
+}

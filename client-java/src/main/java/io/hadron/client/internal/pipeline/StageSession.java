@@ -1,0 +1,276 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.net.ChannelHandler;
+import io.hadron.client.internal.net.Connection;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.Frame;
+import io.hadron.client.internal.net.ReplyHandler;
+import io.hadron.client.internal.net.SingleRecords;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.TaskHead;
+import io.hadron.proto.wire.TaskPush;
+import io.hadron.proto.wire.TaskRefusal;
+import io.hadron.proto.wire.TaskReport;
+import io.hadron.proto.wire.TaskReportKind;
+import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.proto.wire.TaskReportResponse;
+import io.hadron.proto.wire.TaskShape;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One open channel of a worker. Its tasks end with it. Reports that are ready at the same time
+ * share a request. Runs on the event loop, unless noted.
+ */
+final class StageSession implements ChannelHandler {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int REQUEST_BYTES = 512 << 10;
+    private static final int REQUEST_REPORTS = 1_024;
+
+    /** Requests without an answer. Further reports wait, and then share a request. */
+    private static final int WINDOW = 4;
+
+    final RunningWorker worker;
+    final PipelineHead pipeline;
+    final int partition;
+
+    private final Connection connection;
+    private final BiConsumer<StageSession, HadronException> onEnd;
+    private final Queue<Report> reports = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean flushQueued = new AtomicBoolean();
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private long channel;
+    private int unanswered;
+    private int awaitingOutputs;
+    private boolean finishing;
+    private volatile @Nullable HadronException endedWith;
+
+    /**
+     * A report about a task.
+     *
+     * @param afterOutputs the answer must wait until the outputs are in their streams
+     * @param answer receives null when the report is committed, or its refusal
+     */
+    record Report(
+            ReceivedTask task,
+            TaskReport header,
+            List<ByteBuffer> outputs,
+            boolean afterOutputs,
+            Consumer<@Nullable HadronException> answer) {
+        int bytes() {
+            int bytes = 0;
+            for (ByteBuffer output : outputs) {
+                bytes += output.remaining();
+            }
+            return bytes;
+        }
+    }
+
+    StageSession(
+            RunningWorker worker,
+            PipelineHead pipeline,
+            int partition,
+            Connection connection,
+            BiConsumer<StageSession, HadronException> onEnd) {
+        this.worker = worker;
+        this.pipeline = pipeline;
+        this.partition = partition;
+        this.connection = connection;
+        this.onEnd = onEnd;
+    }
+
+    void channel(long id) {
+        channel = id;
+    }
+
+    /** Returns the largest payload that the node takes. Any thread. */
+    int maxBytes() {
+        return connection.welcome().getMaxBatchBytes();
+    }
+
+    /** Any thread. */
+    boolean isEnded() {
+        return endedWith != null;
+    }
+
+    @Override
+    public void pushed(Frame frame) throws FrameException {
+        TaskPush push = frame.header(TaskPush.parser());
+        ByteBuffer payload = SingleRecords.payload(frame);
+        for (TaskHead head : push.getTasksList()) {
+            TaskShape shape = push.getShapes(head.getShape());
+            Message root =
+                    SingleRecords.read(
+                            SingleRecords.next(payload),
+                            pipeline.getInput(),
+                            partition,
+                            head.getOffset());
+            Map<String, Message> inputs = new LinkedHashMap<>();
+            for (int i = 0; i < shape.getInputsCount(); i++) {
+                inputs.put(
+                        shape.getInputs(i),
+                        SingleRecords.read(
+                                SingleRecords.next(payload), shape.getInputStreams(i), -1, -1));
+            }
+            worker.run(
+                    new ReceivedTask(this, head, shape, root, Collections.unmodifiableMap(inputs)));
+        }
+    }
+
+    /** Queues a report. Any thread. */
+    void report(Report report) {
+        reports.add(report);
+        if (flushQueued.compareAndSet(false, true)) {
+            try {
+                connection.loop().execute(this::flush);
+            } catch (RejectedExecutionException e) {
+                report.answer.accept(Failures.of(ErrorCode.CANCELLED, "the client is closed"));
+            }
+        }
+    }
+
+    private void flush() {
+        flushQueued.set(false);
+        while (!reports.isEmpty() && (unanswered < WINDOW || isEnded())) {
+            send(nextReports());
+        }
+        if (finishing && unanswered + awaitingOutputs == 0 && reports.isEmpty()) {
+            finished.complete(null);
+        }
+    }
+
+    private List<Report> nextReports() {
+        List<Report> next = new ArrayList<>();
+        long bytes = 0;
+        Report report;
+        while (next.size() < REQUEST_REPORTS && (report = reports.peek()) != null) {
+            // The result of a quick handler implies its take.
+            if (report.header.getKind() == TaskReportKind.TASK_TAKE && report.task.hasEnded()) {
+                reports.remove();
+                continue;
+            }
+            bytes += report.bytes();
+            if (!next.isEmpty()
+                    && (bytes > Math.min(REQUEST_BYTES, maxBytes())
+                            || report.afterOutputs != next.get(0).afterOutputs)) {
+                break;
+            }
+            next.add(reports.remove());
+        }
+        return next;
+    }
+
+    private void send(List<Report> batch) {
+        HadronException ended = endedWith;
+        if (ended != null) {
+            HadronException stale =
+                    Failures.of(
+                            ErrorCode.STALE_DELIVERY,
+                            "the task has gone back to its stage: " + ended.fault().message());
+            batch.forEach(report -> report.answer.accept(stale));
+            return;
+        }
+        if (batch.isEmpty()) {
+            return;
+        }
+        boolean afterOutputs = batch.get(0).afterOutputs;
+        TaskReportRequest.Builder request =
+                TaskReportRequest.newBuilder().setChannel(channel).setAfterOutputs(afterOutputs);
+        List<ByteBuffer> payload = new ArrayList<>();
+        for (Report report : batch) {
+            request.addReports(report.header);
+            payload.addAll(report.outputs);
+        }
+        count(afterOutputs, 1);
+        connection.request(
+                Method.STAGE_REPORT,
+                request.build(),
+                payload,
+                TIMEOUT,
+                new ReplyHandler() {
+                    @Override
+                    public void replied(Frame frame) throws FrameException {
+                        HadronException[] refusals = new HadronException[batch.size()];
+                        for (TaskRefusal refusal :
+                                frame.header(TaskReportResponse.parser()).getRefusalsList()) {
+                            refusals[refusal.getReport()] = Failures.of(refusal.getFailure());
+                        }
+                        for (int i = 0; i < refusals.length; i++) {
+                            batch.get(i).answer.accept(refusals[i]);
+                        }
+                        count(afterOutputs, -1);
+                        flush();
+                    }
+
+                    @Override
+                    public void failed(HadronException error) {
+                        batch.forEach(report -> report.answer.accept(error));
+                        count(afterOutputs, -1);
+                        // The leader may still count these tasks as held. A new channel has none.
+                        abandon(error);
+                        flush();
+                    }
+                });
+    }
+
+    private void count(boolean afterOutputs, int change) {
+        if (afterOutputs) {
+            awaitingOutputs += change;
+        } else {
+            unanswered += change;
+        }
+    }
+
+    void drain() {
+        if (!isEnded()) {
+            Calls.send(
+                    connection,
+                    Method.STAGE_REPORT,
+                    TaskReportRequest.newBuilder().setChannel(channel).setDrain(true).build(),
+                    TaskReportResponse.parser(),
+                    TIMEOUT);
+        }
+    }
+
+    CompletableFuture<Void> finish() {
+        finishing = true;
+        flush();
+        return finished;
+    }
+
+    /** Ends the session from this side. */
+    void abandon(HadronException why) {
+        if (!isEnded()) {
+            connection.closeChannel(channel, TIMEOUT, () -> {});
+            ended(why);
+        }
+    }
+
+    @Override
+    public void ended(HadronException why) {
+        if (!isEnded()) {
+            endedWith = why;
+            flush();
+            onEnd.accept(this, why);
+        }
+    }
+}

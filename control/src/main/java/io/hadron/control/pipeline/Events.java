@@ -1,0 +1,183 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.PartitionPlace;
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.Output;
+import io.hadron.core.pipeline.OutputLane;
+import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
+import io.hadron.proto.batch.KeyHash;
+import io.hadron.proto.batch.ProducerStamp;
+import io.hadron.proto.batch.RecordBatchLayout;
+import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.ReservedHeaders;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between records and the stored form of events and outputs, a batch of one record. */
+final class Events {
+    /** Builds uncompressed batches only, so it holds no native memory. */
+    private static final ThreadLocal<BatchBuilder> BUILDER =
+            ThreadLocal.withInitial(() -> new BatchBuilder(new BatchCodec()));
+
+    private static final int KEPT_KEY_BYTES = 256;
+
+    /** A record that fills a stream's limit has some bytes of encoding on top. */
+    private static final int SLACK_BYTES = 16 << 10;
+
+    /** An event that can start an instance. */
+    record Found(InputEvent event, ByteBuffer bytes) {}
+
+    private Events() {}
+
+    static Found of(RecordView record) {
+        byte[] key = record.copyKey();
+        List<RecordHeader> headers = record.headers();
+        ByteBuffer value = record.value();
+        long bound =
+                BatchBuilder.singleRecordBound(
+                        key == null ? 0 : key.length,
+                        value == null ? 0 : value.remaining(),
+                        headers);
+        boolean truncated = bound > PipelineLimits.RECORD_BYTES + SLACK_BYTES;
+        ByteBuffer bytes;
+        if (truncated) {
+            bytes =
+                    BatchBuilder.single(
+                            record.timestamp(),
+                            key == null
+                                    ? null
+                                    : Arrays.copyOf(key, Math.min(key.length, KEPT_KEY_BYTES)),
+                            null,
+                            List.of());
+        } else {
+            BatchBuilder builder = builder((int) bound);
+            append(builder, Math.max(0, record.timestamp()), record, headers);
+            bytes = builder.build(ProducerStamp.NONE, Compression.NONE);
+        }
+        int hops = Math.clamp(number(headers, ReservedHeaders.HOPS), 0, PipelineLimits.HOPS);
+        long dueMs = Math.max(0, number(headers, ReservedHeaders.DELIVER_AT));
+        return new Found(
+                new InputEvent(
+                        record.offset(), hash(key), hops, dueMs, truncated, bytes.remaining()),
+                bytes);
+    }
+
+    private static long number(List<RecordHeader> headers, String name) {
+        for (RecordHeader header : headers.reversed()) {
+            if (header.key().equals(name) && header.value() != null) {
+                return ReservedHeaders.number(ByteBuffer.wrap(header.value()));
+            }
+        }
+        return -1;
+    }
+
+    static long hash(byte @Nullable [] key) {
+        if (key == null) {
+            return InputEvent.NO_KEY;
+        }
+        CRC32C other = new CRC32C();
+        other.update(key);
+        return InputEvent.hash(KeyHash.murmur2(key), (int) other.getValue());
+    }
+
+    /** Returns the record of a stored event. It is valid until this thread opens another batch. */
+    static RecordView record(ByteBuffer bytes) {
+        BatchReader reader = BatchRecords.open(BatchView.of(bytes.slice(), 0));
+        Invariant.check(reader.next(), "a stored event without a record");
+        return reader.record();
+    }
+
+    static @Nullable String text(RecordView record, String header) {
+        ByteBuffer value = record.header(header);
+        return value == null ? null : StandardCharsets.UTF_8.decode(value).toString();
+    }
+
+    /** Builds the batch of a lane, with the headers that name the origin of each output. */
+    static ByteBuffer batch(
+            OutputLane.Batch batch,
+            List<ByteBuffer> payloads,
+            ProducerStamp producer,
+            PartitionPlace place,
+            long nowMs) {
+        BatchBuilder builder =
+                builder(batch.boundBytes() + RecordBatchLayout.HEADER_SIZE + SLACK_BYTES / 16);
+        for (int i = 0; i < payloads.size(); i++) {
+            Output output = batch.outputs().get(i);
+            RecordView record = record(payloads.get(i));
+            // A stream that deletes by age would delete the copy of an old event at once.
+            append(
+                    builder,
+                    output.letter() == null ? record.timestamp() : nowMs,
+                    record,
+                    headers(output, record, place));
+        }
+        return builder.build(producer, Compression.NONE);
+    }
+
+    private static List<RecordHeader> headers(
+            Output output, RecordView record, PartitionPlace place) {
+        Output.Letter letter = output.letter();
+        List<RecordHeader> headers = new ArrayList<>(record.headers());
+        headers.removeIf(header ->
+                header.key().equals(ReservedHeaders.HOPS)
+                        || header.key().equals(ReservedHeaders.INSTANCE)
+                        || (letter != null && header.key().equals(ReservedHeaders.DELIVER_AT)));
+        headers.add(
+                header(
+                        ReservedHeaders.INSTANCE,
+                        output.name()
+                                + "/"
+                                + place.index()
+                                + "/"
+                                + output.ref().offset()
+                                + (output.run() > 1 ? "#" + output.run() : "")));
+        headers.add(header(ReservedHeaders.HOPS, output.hops()));
+        if (letter != null) {
+            headers.add(header("hadron-dl-stream", place.name()));
+            headers.add(header("hadron-dl-partition", place.index()));
+            headers.add(header("hadron-dl-offset", output.ref().offset()));
+            headers.add(header("hadron-dl-stage", letter.stage()));
+            headers.add(header("hadron-dl-attempts", letter.attempts()));
+            headers.add(header("hadron-dl-reason", letter.reason()));
+            headers.add(header("hadron-dl-timestamp", record.timestamp()));
+        }
+        return headers;
+    }
+
+    private static RecordHeader header(String name, Object value) {
+        return new RecordHeader(name, value.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static BatchBuilder builder(int bytes) {
+        return BUILDER.get().begin(ByteBuffer.allocate(bytes));
+    }
+
+    /**
+     * Appends a copy of a record. Grows the batch if header names that were not valid UTF-8 have
+     * become longer.
+     */
+    private static void append(
+            BatchBuilder builder, long timestamp, RecordView record, List<RecordHeader> headers) {
+        while (!builder.tryAppend(timestamp, record.key(), record.value(), headers)) {
+            long more =
+                    BatchBuilder.singleRecordBound(
+                            Math.max(0, record.keySize()),
+                            Math.max(0, record.valueSize()),
+                            headers);
+            builder.moveTo(ByteBuffer.allocate(Math.toIntExact(2 * (builder.sizeBytes() + more))));
+        }
+    }
+}

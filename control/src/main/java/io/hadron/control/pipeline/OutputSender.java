@@ -1,0 +1,268 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.control.stream.ProduceAnswer;
+import io.hadron.control.stream.ProduceCall;
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.AckLevel;
+import io.hadron.core.partition.AppendRefusal;
+import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.pipeline.Output;
+import io.hadron.core.pipeline.OutputLane;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.ProducerStamp;
+import io.hadron.proto.wire.Failure;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes committed outputs to their partitions, as an idempotent producer. A partition drops a
+ * batch that another leader has sent before. Failed batches are sent again with growing pauses.
+ * Shard thread only.
+ */
+final class OutputSender {
+    private static final Logger LOG = LoggerFactory.getLogger(OutputSender.class);
+
+    /** Half of the batches that a partition remembers for each producer. */
+    private static final int WINDOW = 8;
+
+    private static final int TIMEOUT_MS = 30_000;
+    private static final long FIRST_RETRY_MS = 20;
+    private static final long LONGEST_RETRY_MS = 1_000;
+
+    /** Failures in a row before the log reports the problem: about ten seconds. */
+    private static final int TELL_AFTER = 15;
+
+    private final PipelineWriter writer;
+    private final Runnable onPlaced;
+    private final Map<OutputLane, Way> ways = new LinkedHashMap<>();
+
+    /** One attempt to send a batch. */
+    private final class Flight implements ProduceAnswer {
+        final Way way;
+        final OutputLane.Batch batch;
+        boolean placed;
+        long baseOffset;
+
+        Flight(Way way, OutputLane.Batch batch) {
+            this.way = way;
+            this.batch = batch;
+        }
+
+        @Override
+        public void acked(long offset, long term, boolean duplicate) {
+            answer(() -> way.placed(this, offset));
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            answer(() -> way.failed(this, failure));
+        }
+
+        @Override
+        public void refused(AppendRefusal reason, Failure failure) {
+            // Another leader has sent a later epoch, or a whole window more. It did so only after
+            // this batch was committed.
+            if (reason == AppendRefusal.DUPLICATE_FORGOTTEN
+                    || reason == AppendRefusal.STALE_PRODUCER_EPOCH) {
+                acked(-1, 0, true);
+            } else {
+                failed(failure);
+            }
+        }
+
+        private void answer(Runnable action) {
+            writer.shard.execute(() ->
+                    writer.change(() -> {
+                        if (way.flights.contains(this)) {
+                            action.run();
+                        }
+                    }));
+        }
+    }
+
+    /** The batches of a lane that are under way. They are the oldest ones of the lane, in order. */
+    private final class Way {
+        final OutputLane lane;
+        final Deque<Flight> flights = new ArrayDeque<>();
+        boolean waits;
+        int failures;
+        @Nullable Failure problem;
+
+        Way(OutputLane lane) {
+            this.lane = lane;
+        }
+
+        void sendMore() {
+            OutputLane.Batch next;
+            while (!waits
+                    && flights.size() < (failures > 0 ? 1 : WINDOW)
+                    && (next = next()) != null) {
+                Flight flight = new Flight(this, next);
+                flights.add(flight);
+                if (writer.metadata().stream(lane.target().stream()) == null) {
+                    LOG.warn(
+                            "{}: {} outputs are dropped, because the stream {} was deleted",
+                            writer.partition.place(),
+                            next.outputs().size(),
+                            lane.stream());
+                    placed(flight, -1);
+                } else {
+                    waits = true;
+                    writer.payloads.load(
+                            next.outputs().stream().map(Output::blob).toList(),
+                            loaded -> writer.change(() -> send(flight, loaded)));
+                }
+            }
+        }
+
+        /**
+         * A later epoch must wait until the earlier ones are placed: the partition would refuse
+         * them afterwards.
+         */
+        private OutputLane.@Nullable Batch next() {
+            OutputLane.Batch next =
+                    lane.batches().stream().skip(flights.size()).findFirst().orElse(null);
+            boolean sendable =
+                    next != null
+                            && next.isBelow(writer.log.committedEnd())
+                            && (flights.isEmpty()
+                                    || flights.element().batch.epoch() == next.epoch());
+            return sendable ? next : null;
+        }
+
+        private void send(Flight flight, PayloadCache.Loaded loaded) {
+            if (!flights.contains(flight)) {
+                return;
+            }
+            waits = false;
+            if (loaded.failure() != null) {
+                failed(flight, loaded.failure());
+                return;
+            }
+            ProducerStamp producer =
+                    new ProducerStamp(
+                            producerId(),
+                            (short) flight.batch.epoch(),
+                            (int) (flight.batch.sequence() & Integer.MAX_VALUE));
+            ByteBuffer bytes =
+                    Events.batch(
+                            flight.batch,
+                            loaded.payloads(),
+                            producer,
+                            writer.partition.place(),
+                            writer.nowMs());
+            Payload payload = new HeapPayload(bytes);
+            BatchInfo info =
+                    BatchInfo.idempotent(
+                            loaded.payloads().size(),
+                            payload.size(),
+                            BatchView.of(payload.bytes(), 0).maxTimestamp(),
+                            producer.producerId(),
+                            producer.epoch(),
+                            producer.baseSequence());
+            writer.services
+                    .route()
+                    .accept(
+                            lane.target(),
+                            new ProduceCall(
+                                    info,
+                                    payload,
+                                    AckLevel.MAJORITY,
+                                    TIMEOUT_MS,
+                                    flight,
+                                    () -> {}));
+        }
+
+        void placed(Flight flight, long baseOffset) {
+            flight.placed = true;
+            flight.baseOffset = baseOffset;
+            while (!flights.isEmpty() && flights.element().placed) {
+                writer.machine.placed(lane, flights.remove().baseOffset);
+                if (failures >= TELL_AFTER) {
+                    LOG.info(
+                            "{}: writing outputs to {} works again",
+                            writer.partition.place(),
+                            lane.stream());
+                }
+                failures = 0;
+                problem = null;
+            }
+            onPlaced.run();
+        }
+
+        /** Begins again with the oldest batch. Answers to the other flights are then ignored. */
+        void failed(Flight flight, Failure failure) {
+            flights.clear();
+            problem = failure;
+            waits = true;
+            if (++failures == TELL_AFTER) {
+                LOG.warn(
+                        "{}: outputs cannot be written to {}/{} from sequence {} on: {}",
+                        writer.partition.place(),
+                        lane.stream(),
+                        lane.target().partition(),
+                        flight.batch.sequence(),
+                        failure.getMessage());
+            }
+            writer.later(
+                    Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS << Math.min(failures - 1, 10)),
+                    () -> waits = false);
+        }
+    }
+
+    /**
+     * @param onPlaced runs when outputs may have arrived
+     */
+    OutputSender(PipelineWriter writer, Runnable onPlaced) {
+        this.writer = writer;
+        this.onPlaced = onPlaced;
+    }
+
+    /** Sends the batches that are committed. */
+    void run() {
+        ways.keySet().removeIf(lane -> lane.batches().isEmpty());
+        for (OutputLane lane : writer.machine.lanes()) {
+            ways.computeIfAbsent(lane, Way::new).sendMore();
+        }
+    }
+
+    /** Returns why outputs of the pipeline cannot be written, or null. */
+    @Nullable String problem(ObjectId pipeline) {
+        for (Way way : ways.values()) {
+            Failure problem = way.problem;
+            if (problem != null
+                    && way.lane.batches().stream()
+                            .flatMap(batch -> batch.outputs().stream())
+                            .anyMatch(output -> output.ref().pipeline().equals(pipeline))) {
+                return "outputs wait for "
+                        + way.lane.stream()
+                        + "/"
+                        + way.lane.target().partition()
+                        + ": "
+                        + problem.getMessage();
+            }
+        }
+        return null;
+    }
+
+    /**
+     * All pipelines of a controller are one producer. Dead letters have the id of their group where
+     * this id has 0.
+     */
+    private long producerId() {
+        Invariant.check(
+                writer.log.group() < 1L << 31,
+                "control group %d does not fit a producer id",
+                writer.log.group());
+        return 1L << 62 | writer.log.group() << 31;
+    }
+}

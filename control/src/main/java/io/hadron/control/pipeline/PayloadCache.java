@@ -1,0 +1,204 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.log.LogReader;
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.session.Failures;
+import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.core.pipeline.Blob;
+import io.hadron.core.pipeline.PipelineRecords;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.wire.Failure;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads events and outputs from the log, and keeps the records that were used last. Shard thread
+ * only.
+ */
+final class PayloadCache {
+    private static final long MOST_BYTES = 16L << 20;
+    private static final long IDLE_MS = 5_000;
+    private static final long RETRY_MS = 20;
+
+    /** The share of a replication message that one read from disk takes. */
+    private static final int READ_SHARE = 4;
+
+    private final ReplicaLog log;
+    private final LogReader reader;
+    private final ReadMemory memory;
+    private final SequencedMap<Long, ByteBuffer> records = new LinkedHashMap<>(16, 0.75f, true);
+    private long bytes;
+    private boolean used;
+    private boolean sweeping;
+    private boolean closed;
+
+    /** The bytes of all blobs of a call, or why they cannot be read. */
+    record Loaded(List<ByteBuffer> payloads, @Nullable Failure failure) {}
+
+    PayloadCache(ReplicaLog log, LogReader reader, ReadMemory memory) {
+        this.log = log;
+        this.reader = reader;
+        this.memory = memory;
+    }
+
+    /** Keeps a log record, which must not change, if it has payloads and there is memory for it. */
+    void put(long offset, ByteBuffer record) {
+        int size = record.remaining();
+        if (closed
+                || records.containsKey(offset)
+                || !PipelineRecords.payloads(record).hasRemaining()) {
+            return;
+        }
+        while (bytes + size > MOST_BYTES || !memory.tryTake(size)) {
+            if (records.isEmpty()) {
+                return;
+            }
+            evict();
+        }
+        records.put(offset, record);
+        bytes += size;
+        used = true;
+        sweepLater();
+    }
+
+    private void evict() {
+        int size = records.pollFirstEntry().getValue().remaining();
+        bytes -= size;
+        memory.giveBack(size);
+    }
+
+    private void sweepLater() {
+        if (!sweeping && !records.isEmpty()) {
+            sweeping = true;
+            log.shard()
+                    .schedule(
+                            IDLE_MS,
+                            () -> {
+                                sweeping = false;
+                                while (!used && !records.isEmpty()) {
+                                    evict();
+                                }
+                                used = false;
+                                sweepLater();
+                            });
+        }
+    }
+
+    /**
+     * Reads committed blobs. The receiver is called once, on the shard, and may be called before
+     * this method returns.
+     */
+    void load(List<Blob> blobs, Consumer<Loaded> then) {
+        new Load(blobs, then).run();
+    }
+
+    private final class Load {
+        private final List<Blob> blobs;
+        private final Consumer<Loaded> then;
+        private final @Nullable ByteBuffer[] found;
+        private int next;
+
+        Load(List<Blob> blobs, Consumer<Loaded> then) {
+            this.blobs = blobs;
+            this.then = then;
+            this.found = new ByteBuffer[blobs.size()];
+        }
+
+        void run() {
+            used = true;
+            for (; next < found.length; next++) {
+                if (found[next] == null) {
+                    Blob blob = blobs.get(next);
+                    ByteBuffer record = records.get(blob.logOffset());
+                    if (record == null) {
+                        read(blob.logOffset());
+                        return;
+                    }
+                    found[next] = blob.in(record);
+                }
+            }
+            then.accept(
+                    new Loaded(Arrays.stream(found).map(Objects::requireNonNull).toList(), null));
+        }
+
+        private void read(long offset) {
+            if (closed) {
+                fail(ErrorCode.LEADER_CHANGED, "the leader's term has ended");
+                return;
+            }
+            // As a task of its own: reads that are answered at once must not nest.
+            log.shard()
+                    .execute(() ->
+                            reader.read(
+                                    log,
+                                    offset,
+                                    log.committedEnd(),
+                                    log.sizes().messageBytes() / READ_SHARE,
+                                    this::arrived));
+        }
+
+        private void arrived(ReadResult result) {
+            switch (result) {
+                case ReadResult.Batches(List<StoredBatch> batches) when !batches.isEmpty() -> {
+                    batches.forEach(this::take);
+                    if (found[next] == null) {
+                        fail(
+                                ErrorCode.STORAGE_DAMAGED,
+                                "record "
+                                        + blobs.get(next).logOffset()
+                                        + " of the pipelines' log is not there");
+                    } else {
+                        run();
+                    }
+                }
+                case ReadResult.Batches _, ReadResult.Overloaded _ ->
+                        log.shard().schedule(RETRY_MS, this::run);
+                case ReadResult.BelowLowMark _ ->
+                        fail(
+                                ErrorCode.UNAVAILABLE,
+                                "the inputs have moved within the pipelines' log");
+                case ReadResult.Damaged bad ->
+                        fail(
+                                ErrorCode.STORAGE_DAMAGED,
+                                "the pipelines' log at offset " + bad.offset() + ": " + bad.what());
+            }
+        }
+
+        private void take(StoredBatch batch) {
+            BatchReader inBatch =
+                    batch.control() ? null : BatchRecords.open(BatchRecords.view(batch));
+            ByteBuffer value = inBatch != null && inBatch.next() ? inBatch.record().value() : null;
+            if (value != null && PipelineRecords.isOne(value)) {
+                ByteBuffer record = ByteBuffer.allocate(value.remaining()).put(value).flip();
+                put(batch.baseOffset(), record);
+                for (int i = next; i < found.length; i++) {
+                    if (blobs.get(i).logOffset() == batch.baseOffset()) {
+                        found[i] = blobs.get(i).in(record);
+                    }
+                }
+            }
+            batch.payload().release();
+        }
+
+        private void fail(ErrorCode code, String message) {
+            then.accept(new Loaded(List.of(), Failures.of(code, message)));
+        }
+    }
+
+    void close() {
+        closed = true;
+        while (!records.isEmpty()) {
+            evict();
+        }
+    }
+}

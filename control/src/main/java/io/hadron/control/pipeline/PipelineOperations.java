@@ -1,0 +1,302 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.session.Failures;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.Blob;
+import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.InstanceView;
+import io.hadron.core.pipeline.Phase;
+import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.InstancesRequest;
+import io.hadron.proto.wire.InstancesResponse;
+import io.hadron.proto.wire.PipelineAt;
+import io.hadron.proto.wire.PipelineFigures;
+import io.hadron.proto.wire.PipelineOrder;
+import io.hadron.proto.wire.PipelineOrderRequest;
+import io.hadron.proto.wire.PipelineOrderResponse;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the questions and orders of operators about the pipelines of one partition. An answer
+ * comes when the state that it tells is committed. Shard thread only.
+ */
+public final class PipelineOperations {
+    private static final int MOST_ROWS = 200;
+    private static final int SCANNED_PER_REQUEST = 10_000;
+    private static final int ORDERS_PER_REQUEST = 2_000;
+
+    private final PipelineWriter writer;
+    private final PipelineMachine machine;
+    private final Function<ObjectId, @Nullable String> problems;
+
+    /** Receives one of the two, on the shard. */
+    public record Reply<T>(Consumer<T> value, Consumer<Failure> failure) {}
+
+    PipelineOperations(PipelineWriter writer, Function<ObjectId, @Nullable String> problems) {
+        this.writer = writer;
+        this.machine = writer.machine;
+        this.problems = problems;
+    }
+
+    /** Returns why the pipeline cannot be used here now, or null. */
+    @Nullable Failure refusal(PipelineAt at) {
+        PipelineView view =
+                writer.isEnded() || at.getPipeline() < 1
+                        ? null
+                        : machine.view(new ObjectId(at.getPipeline()));
+        return view != null && view.graph().revision() >= at.getRevision()
+                ? null
+                : Failures.of(
+                        ErrorCode.UNAVAILABLE,
+                        "the pipeline is starting on "
+                                + writer.partition.place()
+                                + ", or was deleted");
+    }
+
+    private <T> void serve(
+            PipelineAt at, Reply<T> reply, BiConsumer<ObjectId, PipelineView> action) {
+        Failure refusal = refusal(at);
+        if (refusal != null) {
+            reply.failure.accept(refusal);
+            return;
+        }
+        ObjectId id = new ObjectId(at.getPipeline());
+        if (!writer.change(() -> action.accept(id, Objects.requireNonNull(machine.view(id))))) {
+            reply.failure.accept(PipelineTerm.lost(writer));
+        }
+    }
+
+    private void afterCommit(Reply<?> reply, Runnable answer) {
+        machine.hurry();
+        writer.afterCommit(answer, () -> reply.failure.accept(PipelineTerm.lost(writer)));
+    }
+
+    // ------------------------------------------------------------------ questions
+
+    public void figures(PipelineAt at, Reply<PipelineFigures> reply) {
+        serve(
+                at,
+                reply,
+                (id, view) -> {
+                    PipelineFigures figures = figures(id, view);
+                    afterCommit(reply, () -> reply.value.accept(figures));
+                });
+    }
+
+    /** Returns the figures of all pipelines by name, including entries that are not committed. */
+    public Map<String, PipelineFigures> sample() {
+        Map<String, PipelineFigures> all = new TreeMap<>();
+        for (ObjectId id : writer.isEnded() ? Set.<ObjectId>of() : machine.pipelines()) {
+            PipelineView view = Objects.requireNonNull(machine.view(id));
+            all.put(view.name(), figures(id, view));
+        }
+        writer.queueFlush(); // looking at the stages may have made tasks due
+        return all;
+    }
+
+    private PipelineFigures figures(ObjectId id, PipelineView view) {
+        StreamController partition = writer.partition;
+        long lag =
+                partition.log().committedEnd()
+                        - view.head()
+                        - partition.visible().hiddenFrom(view.head());
+        lag +=
+                view.undecided().entrySet().stream()
+                        .mapToLong(range -> range.getValue() - range.getKey())
+                        .sum();
+        return PipelineWire.figures(view, writer.nowMs())
+                .setLag(Math.max(0, lag))
+                .setProblem(Objects.requireNonNullElse(problems.apply(id), ""))
+                .build();
+    }
+
+    public void instances(InstancesRequest request, Reply<InstancesResponse> reply) {
+        serve(
+                request.getAt(),
+                reply,
+                (_, view) -> {
+                    InstancesResponse.Builder response =
+                            InstancesResponse.newBuilder().setNowMs(writer.nowMs());
+                    List<InstanceView> found =
+                            request.getExact()
+                                    ? Stream.ofNullable(view.instance(request.getFrom())).toList()
+                                    : search(view, request, response);
+                    found.forEach(instance ->
+                            response.addInstances(PipelineWire.row(instance, request.getExact())));
+                    List<Blob> roots = found.stream().map(InstanceView::root).toList();
+                    afterCommit(
+                            reply,
+                            () ->
+                                    writer.payloads.load(
+                                            roots,
+                                            loaded -> {
+                                                // An event that cannot be read leaves its row
+                                                // without key and type.
+                                                for (int i = 0; i < loaded.payloads().size(); i++) {
+                                                    PipelineWire.describe(
+                                                            response.getInstancesBuilder(i),
+                                                            Events.record(
+                                                                    loaded.payloads().get(i)));
+                                                }
+                                                reply.value.accept(response.build());
+                                            }));
+                });
+    }
+
+    private static List<InstanceView> search(
+            PipelineView view, InstancesRequest request, InstancesResponse.Builder response) {
+        int limit = request.getLimit() < 1 ? MOST_ROWS : Math.min(request.getLimit(), MOST_ROWS);
+        long keyHash =
+                request.hasKey() ? Events.hash(request.getKey().toByteArray()) : InputEvent.NO_KEY;
+        List<InstanceView> found = new ArrayList<>();
+        long bytes = 0;
+        Iterator<InstanceView> all =
+                view.instances(request.getFrom(), request.getParked()).iterator();
+        for (int scanned = 0; all.hasNext(); scanned++) {
+            InstanceView instance = all.next();
+            if (found.size() == limit
+                    || scanned == SCANNED_PER_REQUEST
+                    || bytes > 4L * PipelineLimits.RECORD_BYTES) {
+                response.setNext(instance.offset());
+                break;
+            }
+            if ((!request.hasKey() || instance.keyHash() == keyHash)
+                    && !(request.getOpen() && instance.phase().isEnded())
+                    && (request.getStage().isEmpty()
+                            || instance.isAt(request.getStage(), request.getParked()))) {
+                found.add(instance);
+                bytes += instance.root().size();
+            }
+        }
+        return found;
+    }
+
+    // ------------------------------------------------------------------ orders
+
+    /**
+     * @param who the name of the operator's client, for the timeline
+     */
+    public void order(
+            PipelineOrderRequest request, String who, Reply<PipelineOrderResponse> reply) {
+        serve(
+                request.getAt(),
+                reply,
+                (id, view) -> {
+                    PipelineOrderResponse.Builder response = PipelineOrderResponse.newBuilder();
+                    Failure refusal =
+                            switch (request.getOrder()) {
+                                case ORDER_PAUSE, ORDER_RESUME -> {
+                                    machine.pause(
+                                            id, request.getOrder() == PipelineOrder.ORDER_PAUSE);
+                                    yield null;
+                                }
+                                case ORDER_RETRY ->
+                                        order(Order.RETRY, view, request, who, response);
+                                case ORDER_CANCEL ->
+                                        order(Order.CANCEL, view, request, who, response);
+                                case ORDER_RERUN ->
+                                        order(Order.RERUN, view, request, who, response);
+                                case ORDER_MISSING, UNRECOGNIZED ->
+                                        Failures.of(
+                                                ErrorCode.INVALID_REQUEST, "the order is unknown");
+                            };
+                    afterCommit(
+                            reply,
+                            () -> {
+                                if (refusal == null) {
+                                    reply.value.accept(response.build());
+                                } else {
+                                    reply.failure.accept(refusal);
+                                }
+                            });
+                });
+    }
+
+    private @Nullable Failure order(
+            Order order,
+            PipelineView view,
+            PipelineOrderRequest request,
+            String who,
+            PipelineOrderResponse.Builder response) {
+        ObjectId id = new ObjectId(request.getAt().getPipeline());
+        String stage = request.getStage();
+        if (request.getAllParked()) {
+            List<InstanceView> parked =
+                    view.instances(request.getOffset(), true).limit(ORDERS_PER_REQUEST).toList();
+            for (InstanceView instance : parked) {
+                if ((stage.isEmpty() || instance.isAt(stage, true))
+                        && machine.order(order, id, instance.offset(), stage, who, writer.nowMs())
+                                == null) {
+                    response.setChanged(response.getChanged() + 1);
+                }
+            }
+            if (parked.size() == ORDERS_PER_REQUEST) {
+                response.setNext(parked.getLast().offset() + 1);
+            }
+            return null;
+        }
+        InstanceView instance = view.instance(request.getOffset());
+        boolean repeated =
+                instance != null
+                        && (order == Order.RERUN
+                                ? instance.run() != request.getRun()
+                                : order == Order.CANCEL && instance.phase() == Phase.CANCELLED);
+        PipelineMachine.Refusal refusal =
+                repeated
+                        ? null
+                        : machine.order(order, id, request.getOffset(), stage, who, writer.nowMs());
+        response.setChanged(repeated || refusal != null ? 0 : 1);
+        return refusal == null
+                ? null
+                : failure(
+                        refusal,
+                        view.name()
+                                + " "
+                                + writer.partition.place().index()
+                                + "/"
+                                + request.getOffset(),
+                        stage);
+    }
+
+    private static @Nullable Failure failure(
+            PipelineMachine.Refusal refusal, String instance, String stage) {
+        return switch (refusal) {
+            case UNKNOWN_INSTANCE ->
+                    Failures.of(ErrorCode.UNKNOWN_INSTANCE, "there is no instance " + instance);
+            case UNKNOWN_STAGE ->
+                    Failures.of(
+                            ErrorCode.UNKNOWN_STAGE,
+                            "the revision of " + instance + " has no stage " + Names.quoted(stage));
+            case NOT_PARKED -> null; // a retry whose answer was lost is repeated
+            case ENDED -> Failures.of(ErrorCode.INSTANCE_STATE, instance + " has ended already");
+            case OPEN ->
+                    Failures.of(
+                            ErrorCode.INSTANCE_STATE,
+                            instance + " is open; retry it, or cancel it before a rerun");
+            case TRUNCATED ->
+                    Failures.of(
+                            ErrorCode.INSTANCE_STATE,
+                            "the event of "
+                                    + instance
+                                    + " is larger than 1 MiB; the instance can only be cancelled");
+        };
+    }
+}

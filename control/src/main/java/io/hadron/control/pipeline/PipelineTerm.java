@@ -1,0 +1,321 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Session;
+import io.hadron.control.shard.MachineDeadline;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.StartPosition;
+import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.Task;
+import io.hadron.core.pipeline.Worker;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Outcome;
+import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.proto.wire.StageOpened;
+import io.hadron.proto.wire.TaskReportRequest;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The leader of the pipelines of one partition, for one term. Shard thread only. */
+public final class PipelineTerm {
+    private static final int BATCH_BYTES = 256 << 10;
+    private static final int TASKS_PER_TURN = 4_096;
+
+    private final PipelineWriter writer;
+    private final PipelineMachine machine;
+    private final StreamController partition;
+    private final TaskReports reports;
+    private final OutputSender outputs;
+    private final LogCompactor compactor;
+    private final MachineDeadline deadline;
+    private final PipelineOperations operations;
+    private final SortedMap<ObjectId, StartPump> pumps = new TreeMap<>();
+    private final Map<Worker, WorkerChannel> channels = new LinkedHashMap<>();
+
+    /** Tells whether the partition has, or has had, a pipeline. */
+    public static boolean isNeeded(PipelineLog journal, StreamController partition) {
+        return journal.pipelines().isUsed() || !defined(partition).isEmpty();
+    }
+
+    private static List<PipelineInfo> defined(StreamController partition) {
+        return partition.post().metadata().pipelines().stream()
+                .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
+                .toList();
+    }
+
+    /**
+     * Begins to lead.
+     *
+     * @param onDefect receives an exception of the machine; the owner must then {@link #end} the
+     *     term
+     * @throws InvariantViolation if the partition has lost records that a pipeline has read
+     */
+    public PipelineTerm(
+            PipelineLog journal,
+            StreamController partition,
+            PipelineServices services,
+            Consumer<RuntimeException> onDefect) {
+        this.partition = partition;
+        this.writer = new PipelineWriter(journal, partition, services, onDefect, this::flush);
+        this.machine = writer.machine;
+        machine.lead(
+                writer.log.term(),
+                partition.log().committedEnd(),
+                Math.min(BATCH_BYTES, partition.maxBatchBytes() / 2),
+                writer.nowMs());
+        this.reports = new TaskReports(writer);
+        this.outputs = new OutputSender(writer, reports::outputsPlaced);
+        this.compactor = new LogCompactor(writer);
+        this.deadline = new MachineDeadline(writer.shard, services.clock(), writer::queueFlush);
+        this.operations = new PipelineOperations(writer, this::problem);
+    }
+
+    // ------------------------------------------------------------------ schema
+
+    /** Brings the pipelines in line with the schema. */
+    public void configure() {
+        boolean _ =
+                writer.change(() -> {
+                    for (ObjectId known : List.copyOf(machine.pipelines())) {
+                        if (writer.metadata().pipeline(known) == null) {
+                            remove(known);
+                        }
+                    }
+                    defined(partition).forEach(this::configure);
+                });
+    }
+
+    private void remove(ObjectId id) {
+        Failure deleted =
+                Failures.of(
+                        ErrorCode.UNKNOWN_PIPELINE,
+                        "the pipeline "
+                                + Objects.requireNonNull(machine.view(id)).name()
+                                + " was deleted");
+        machine.remove(id);
+        pumps.remove(id);
+        for (WorkerChannel channel : List.copyOf(channels.values())) {
+            if (channel.worker.pipeline().equals(id)) {
+                close(channel);
+                channel.channel.fail(Method.STAGE_OPEN, deleted);
+            }
+        }
+    }
+
+    private void configure(PipelineInfo info) {
+        long low = partition.log().lowMark();
+        // A partition that was added later is read from its first record. All ids come from one
+        // counter.
+        if (machine.view(info.id()) != null || partition.log().group() > info.id().value()) {
+            define(info.id(), low);
+            return;
+        }
+        switch (info.spec().start()) {
+            case StartPosition.First _ -> define(info.id(), low);
+            case StartPosition.Latest _ ->
+                    define(info.id(), partition.endSince(info.meta().createdMs()));
+            case StartPosition.AtOffset at ->
+                    define(info.id(), Math.clamp(at.offset(), low, partition.log().committedEnd()));
+            case StartPosition.AtTime at ->
+                    partition.offsetForTime(
+                            at.timeMs(), start -> writer.change(() -> define(info.id(), start)));
+        }
+    }
+
+    private void define(ObjectId id, long start) {
+        MetadataView view = writer.metadata();
+        PipelineInfo info = view.pipeline(id);
+        if (info != null) {
+            ObjectName letters = info.spec().deadLetter();
+            SchemaObject.StreamInfo stream =
+                    letters == null ? null : view.stream(info.name().sibling(letters));
+            machine.define(
+                    info,
+                    stream == null
+                            ? null
+                            : new DeadLetterTarget(
+                                    stream.id(),
+                                    partition.place().index() % stream.spec().partitions()),
+                    start,
+                    writer.nowMs());
+            pumps.computeIfAbsent(id, _ -> new StartPump(id, writer));
+        }
+    }
+
+    // ------------------------------------------------------------------ workers
+
+    /**
+     * Opens the channel of a worker and answers its request. Returns null if the request was
+     * refused.
+     */
+    public @Nullable WorkerChannel open(ClientChannel channel, StageOpenRequest request) {
+        Failure refusal = operations.refusal(request.getAt());
+        Worker worker =
+                refusal != null
+                        ? null
+                        : machine.desk()
+                                .join(
+                                        new ObjectId(request.getAt().getPipeline()),
+                                        request.getStage(),
+                                        request.getWorker(),
+                                        request.getWindow());
+        if (worker == null) {
+            channel.fail(
+                    Method.STAGE_OPEN,
+                    refusal != null
+                            ? refusal
+                            : Failures.of(
+                                    ErrorCode.UNKNOWN_STAGE,
+                                    "no instance on "
+                                            + partition.place()
+                                            + " has the stage "
+                                            + Names.quoted(request.getStage())));
+            return null;
+        }
+        WorkerChannel opened = new WorkerChannel(worker, channel, writer);
+        channels.put(worker, opened);
+        channel.session()
+                .respond(
+                        Method.STAGE_OPEN,
+                        channel.id(),
+                        StageOpened.getDefaultInstance(),
+                        List.of());
+        writer.queueFlush();
+        return opened;
+    }
+
+    /**
+     * Takes reports and answers their request.
+     *
+     * @param bytes one item for each output of the reports
+     */
+    public void report(
+            WorkerChannel from,
+            long correlation,
+            TaskReportRequest request,
+            List<ReportedOutput> bytes) {
+        Session session = from.channel.session();
+        if (from.isClosed()) {
+            session.fail(
+                    Method.STAGE_REPORT,
+                    correlation,
+                    Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the worker's channel has ended"));
+        } else if (!writer.change(() -> reports.take(from, correlation, request, bytes))) {
+            session.fail(Method.STAGE_REPORT, correlation, lost(writer));
+        }
+    }
+
+    /** Closes a worker's channel. Its tasks go to other workers. */
+    public void close(WorkerChannel channel) {
+        channel.close();
+        if (channels.remove(channel.worker) != null) {
+            boolean _ = writer.change(() -> machine.desk().leave(channel.worker, writer.nowMs()));
+        }
+    }
+
+    /** Returns the failure of a request whose entries may or may not be committed. */
+    static Failure lost(PipelineWriter writer) {
+        return Failures.builder(
+                        ErrorCode.LEADER_CHANGED,
+                        writer.partition.place() + ": the leader's term ended")
+                .setOutcome(Outcome.UNKNOWN)
+                .build();
+    }
+
+    // ------------------------------------------------------------------ turns
+
+    /** Looks for work at the end of this turn. */
+    public void queueFlush() {
+        writer.queueFlush();
+    }
+
+    private void flush() {
+        long now = writer.nowMs();
+        machine.desk().expire(now);
+        machine.wake(now);
+        pumps.values().forEach(StartPump::run);
+        List<Task> tasks = machine.desk().offer(TASKS_PER_TURN, now);
+        if (!tasks.isEmpty()) {
+            writer.afterCommit(() -> send(tasks), () -> {});
+            if (machine.desk().hasMore()) {
+                writer.shard.execute(writer::queueFlush);
+            }
+        }
+        outputs.run();
+        channels.values().forEach(WorkerChannel::send);
+        writer.write();
+        deadline.set(machine.nextDeadlineMs());
+    }
+
+    private void send(List<Task> tasks) {
+        Set<WorkerChannel> receivers = new LinkedHashSet<>();
+        for (Task task : tasks) {
+            WorkerChannel channel = channels.get(task.worker());
+            if (channel != null) {
+                channel.add(task);
+                receivers.add(channel);
+            }
+        }
+        receivers.forEach(WorkerChannel::send);
+    }
+
+    /** The log is committed up to here: sends the tasks, answers and outputs that waited for it. */
+    public void committed(long end) {
+        writer.committed(end);
+        compactor.logGrew();
+        if (machine.hasOutputs()) {
+            writer.queueFlush();
+        }
+    }
+
+    /** Appends the entries that were held back. */
+    public void appendAll() {
+        writer.appendAll();
+    }
+
+    /** Ends the term. Workers look for the next leader. */
+    public void end(Failure why) {
+        writer.end();
+        deadline.set(Long.MAX_VALUE);
+        for (WorkerChannel channel : channels.values()) {
+            channel.close();
+            channel.channel.fail(Method.STAGE_OPEN, why);
+        }
+        channels.clear();
+    }
+
+    // ------------------------------------------------------------------ views
+
+    public PipelineOperations operations() {
+        return operations;
+    }
+
+    /** The machine, for reading only. */
+    public PipelineMachine machine() {
+        return machine;
+    }
+
+    private @Nullable String problem(ObjectId pipeline) {
+        StartPump pump = pumps.get(pipeline);
+        String reading = pump == null ? null : pump.problem();
+        return reading != null ? reading : outputs.problem(pipeline);
+    }
+}

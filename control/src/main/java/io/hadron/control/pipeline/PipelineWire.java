@@ -1,0 +1,139 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.core.pipeline.InstanceView;
+import io.hadron.core.pipeline.Note;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.ReservedHeaders;
+import io.hadron.proto.wire.InstanceNote;
+import io.hadron.proto.wire.InstanceRow;
+import io.hadron.proto.wire.InstanceStage;
+import io.hadron.proto.wire.OutputPlace;
+import io.hadron.proto.wire.PipelineFigures;
+import io.hadron.proto.wire.StageFigures;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Converts views of pipelines to the headers of answers. */
+final class PipelineWire {
+    private static final int TEXT_LENGTH = 256;
+
+    private PipelineWire() {}
+
+    static PipelineFigures.Builder figures(PipelineView view, long nowMs) {
+        PipelineView.Counts counts = view.counts();
+        PipelineFigures.Builder figures =
+                PipelineFigures.newBuilder()
+                        .setRevision(view.graph().revision())
+                        .setPaused(view.isPaused())
+                        .setOpen(counts.open())
+                        .setRunning(counts.running())
+                        .setParked(counts.parked())
+                        .setStarted(counts.started())
+                        .setDone(counts.done())
+                        .setCancelled(counts.cancelled())
+                        .setDeadLettered(counts.deadLettered())
+                        .setLost(counts.lost())
+                        .setUnplaced(view.unplaced());
+        for (PipelineView.Stage stage : view.stages(nowMs)) {
+            figures.addStages(
+                    StageFigures.newBuilder()
+                            .setName(stage.name())
+                            .setWaiting(stage.waiting())
+                            .setBackingOff(stage.backingOff())
+                            .setInFlight(stage.inFlight())
+                            .setParked(stage.parked())
+                            .setDone(stage.done())
+                            .setFailed(stage.failed())
+                            .setOldestAgeMs(
+                                    stage.oldestMs() == 0
+                                            ? 0
+                                            : Math.max(0, nowMs - stage.oldestMs()))
+                            .addAllWorkers(stage.workers()));
+        }
+        return figures;
+    }
+
+    /**
+     * @param whole false leaves out the outputs, and all lines of the timeline except the last
+     *     reason
+     */
+    static InstanceRow.Builder row(InstanceView instance, boolean whole) {
+        InstanceRow.Builder row =
+                InstanceRow.newBuilder()
+                        .setOffset(instance.offset())
+                        .setRun(instance.run())
+                        .setPhase(instance.phase().name())
+                        .setRevision(instance.graph().revision())
+                        .setStartedMs(instance.startedMs())
+                        .setTimeMs(instance.timeMs());
+        if (instance.behind() >= 0) {
+            row.setBehind(instance.behind());
+        }
+        for (InstanceView.Stage stage : instance.stages()) {
+            InstanceStage.Builder out =
+                    row.addStagesBuilder()
+                            .setName(stage.name())
+                            .setState(stage.state().name())
+                            .setAttempts(stage.attempts())
+                            .setAtMs(stage.atMs())
+                            .setWorker(stage.worker());
+            if (whole) {
+                out.addAllWaitsFor(stage.waitsFor());
+                stage.outputs()
+                        .forEach(place ->
+                                out.addOutputs(
+                                        OutputPlace.newBuilder()
+                                                .setName(place.name())
+                                                .setStream(place.stream().toString())
+                                                .setPartition(place.partition())
+                                                .setOffset(place.offset())));
+            }
+        }
+        List<Note> notes =
+                whole
+                        ? instance.notes()
+                        : instance.notes().reversed().stream()
+                                .filter(note ->
+                                        !note.text().isEmpty()
+                                                && note.kind() != Note.Kind.DEAD_LETTERED)
+                                .limit(1)
+                                .toList();
+        for (Note note : notes) {
+            row.addNotes(
+                    InstanceNote.newBuilder()
+                            .setAtMs(note.atMs())
+                            .setKind(note.kind().name())
+                            .setStage(
+                                    note.stage() < 0
+                                            ? ""
+                                            : instance.graph().stage(note.stage()).name())
+                            .setAttempt(note.attempt())
+                            .setTookMs(note.tookMs())
+                            .setWho(note.who())
+                            .setText(note.text()));
+        }
+        return row;
+    }
+
+    /** Adds key, type and id of the instance's event. */
+    static void describe(InstanceRow.Builder row, RecordView event) {
+        text(event.key()).ifPresent(row::setKey);
+        text(event.header(ReservedHeaders.TYPE)).ifPresent(row::setType);
+        text(event.header(ReservedHeaders.ID)).ifPresent(row::setEventId);
+    }
+
+    private static Optional<String> text(@Nullable ByteBuffer bytes) {
+        return Optional.ofNullable(bytes)
+                .map(all ->
+                        StandardCharsets.UTF_8
+                                .decode(
+                                        all.slice(
+                                                all.position(),
+                                                Math.min(all.remaining(), TEXT_LENGTH)))
+                                .toString());
+    }
+}

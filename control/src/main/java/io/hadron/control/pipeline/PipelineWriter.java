@@ -1,0 +1,176 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.shard.PendingEffects;
+import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.pipeline.PipelineMachine;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/**
+ * The pipeline machine of one term, and the writing of its records. All decisions of a turn become
+ * one record; only large ones become several. The other parts of the driver call this class. Shard
+ * thread only.
+ */
+final class PipelineWriter {
+    private static final int RECORD_BYTES = 256 << 10;
+
+    /**
+     * Entries that nothing waits for stay in memory for this long, so that they share a later
+     * record.
+     */
+    private static final long HOLD_MS = 5;
+
+    final PipelineMachine machine;
+    final StreamController partition;
+    final PipelineServices services;
+    final PayloadCache payloads;
+    final ReplicaLog log;
+    final Shard shard;
+
+    private final PipelineLog journal;
+    private final Consumer<RuntimeException> onDefect;
+    private final Runnable flush;
+    private final PendingEffects pending = new PendingEffects();
+    private boolean flushQueued;
+    private boolean holding;
+    private boolean ended;
+
+    /** The end of the last record of this machine. */
+    private long writtenEnd;
+
+    /**
+     * @param flush runs at the end of each turn in which {@link #queueFlush} was called
+     */
+    PipelineWriter(
+            PipelineLog journal,
+            StreamController partition,
+            PipelineServices services,
+            Consumer<RuntimeException> onDefect,
+            Runnable flush) {
+        this.journal = journal;
+        this.machine = journal.pipelines();
+        this.partition = partition;
+        this.services = services;
+        this.log = journal.log();
+        this.shard = partition.shard();
+        this.payloads = new PayloadCache(log, services.reader(), services.memory());
+        this.onDefect = onDefect;
+        this.flush = flush;
+        this.writtenEnd = log.endOffset();
+    }
+
+    long nowMs() {
+        return services.clock().millis();
+    }
+
+    MetadataView metadata() {
+        return partition.post().metadata();
+    }
+
+    boolean isEnded() {
+        return ended;
+    }
+
+    /**
+     * Runs an action that may change the machine, and queues a flush. An exception stops the
+     * controller, but not the shard.
+     *
+     * @return false if the term is over, or has ended by the action
+     */
+    boolean change(Runnable action) {
+        boolean done = guard(action);
+        queueFlush();
+        return done;
+    }
+
+    private boolean guard(Runnable action) {
+        if (!ended) {
+            try {
+                action.run();
+            } catch (RuntimeException e) {
+                ended = true;
+                onDefect.accept(e);
+            }
+        }
+        return !ended;
+    }
+
+    void queueFlush() {
+        if (!flushQueued && !ended) {
+            flushQueued = true;
+            shard.atTurnEnd(() -> {
+                flushQueued = false;
+                boolean _ = guard(flush);
+            });
+        }
+    }
+
+    /** Runs {@link #change} after a delay. */
+    void later(long delayMs, Runnable action) {
+        shard.schedule(delayMs, () -> change(action));
+    }
+
+    /**
+     * Runs an action when the urgent entries so far are committed.
+     *
+     * @param drop runs instead if the term ends first
+     */
+    void afterCommit(Runnable action, Runnable drop) {
+        pending.add(
+                () -> {
+                    if (ended || !guard(action)) {
+                        drop.run();
+                    }
+                },
+                drop);
+        queueFlush();
+    }
+
+    /** Appends the open record if it is large. */
+    void limit() {
+        if (machine.openBytes() >= RECORD_BYTES) {
+            appendAll();
+        }
+    }
+
+    void appendAll() {
+        if (machine.openBytes() > 0) {
+            long offset = log.endOffset();
+            byte[] record = machine.seal(offset);
+            payloads.put(offset, ByteBuffer.wrap(record));
+            journal.appendRecord(record, nowMs());
+            writtenEnd = log.endOffset();
+        }
+    }
+
+    /** Ends a turn: appends the open record unless it can wait. */
+    void write() {
+        if (machine.isUrgent()) {
+            appendAll();
+        } else if (machine.openBytes() > 0 && !holding) {
+            holding = true;
+            later(
+                    HOLD_MS,
+                    () -> {
+                        holding = false;
+                        machine.hurry();
+                    });
+        }
+        pending.gate(writtenEnd);
+        journal.takeSnapshotIfDue();
+        committed(log.committedEnd());
+    }
+
+    void committed(long end) {
+        boolean _ = pending.committed(end);
+    }
+
+    void end() {
+        ended = true;
+        pending.clear();
+        payloads.close();
+    }
+}

@@ -1,0 +1,230 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.TypePattern;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.PipelineEntry.Reading;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.ReservedHeaders;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the input of one pipeline, and starts instances for the events that match. Shard thread
+ * only.
+ */
+final class StartPump {
+    private static final Logger LOG = LoggerFactory.getLogger(StartPump.class);
+    private static final long RETRY_MS = 50;
+    private static final long DAMAGE_RETRY_MS = 5_000;
+
+    /** The share of a replication message that one read takes. */
+    private static final int READ_SHARE = 4;
+
+    /** Limits of the events that are held in memory, since a compressed batch may hold many. */
+    private static final int MOST_EVENTS = 4_096;
+
+    private static final int MOST_BYTES = 1 << 20;
+
+    private final ObjectId id;
+    private final PipelineWriter writer;
+    private final StreamController partition;
+    private final Deque<Events.Found> found = new ArrayDeque<>();
+    private List<TypePattern> triggers = List.of();
+    private long revision;
+
+    /** The offsets that {@link #found} covers. */
+    private long from;
+
+    private long to;
+    private int foundBytes;
+    private boolean busy;
+    private @Nullable String problem;
+
+    StartPump(ObjectId id, PipelineWriter writer) {
+        this.id = id;
+        this.writer = writer;
+        this.partition = writer.partition;
+    }
+
+    /** Returns why the input cannot be read, or null. */
+    @Nullable String problem() {
+        return problem;
+    }
+
+    void run() {
+        PipelineView view = writer.machine.view(id);
+        if (view == null || busy || !partition.isServing()) {
+            return;
+        }
+        if (view.graph().revision() != revision) {
+            revision = view.graph().revision();
+            triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();
+            found.clear();
+            to = from;
+        }
+        if (from == to && view.room() > 0) {
+            read(view);
+        }
+        if (from < to && view.room() > 0) {
+            start(view.room());
+        }
+    }
+
+    private void start(int room) {
+        List<InputEvent> events = new ArrayList<>();
+        List<ByteBuffer> bytes = new ArrayList<>();
+        while (events.size() < room && !found.isEmpty()) {
+            Events.Found next = found.remove();
+            events.add(next.event());
+            bytes.add(next.bytes());
+        }
+        long end = found.isEmpty() ? to : found.element().event().offset();
+        writer.machine.start(id, from, end, Reading.READ, events, bytes, writer.nowMs());
+        from = end;
+        writer.limit();
+        again();
+    }
+
+    /** Goes on in another turn, if there may be more to do. Other work of the shard comes first. */
+    private void again() {
+        PipelineView view = writer.machine.view(id);
+        if (view != null
+                && view.room() > 0
+                && (from < to
+                        || view.head() < partition.log().committedEnd()
+                        || !view.undecided().isEmpty())) {
+            writer.shard.execute(writer::queueFlush);
+        }
+    }
+
+    private void read(PipelineView view) {
+        for (Map.Entry<Long, Long> range : view.undecided().entrySet()) {
+            if (partition.intents().undecidedAt(range.getKey()) == null) {
+                read(range.getKey(), range.getValue());
+                return;
+            }
+        }
+        long head = view.head();
+        boolean keyed = view.graph().spec().ordering() == Ordering.KEY;
+        long end =
+                Math.min(
+                        partition.log().committedEnd(), partition.visible().headLimit(head, keyed));
+        Intent open = head < end ? partition.intents().undecidedAt(head) : null;
+        if (open != null) {
+            pass(head, open.to(), Reading.UNDECIDED);
+        } else if (head < end) {
+            read(head, Math.min(end, partition.intents().decidedEnd(head)));
+        }
+    }
+
+    private void pass(long first, long end, Reading reading) {
+        writer.machine.start(id, first, end, reading, List.of(), List.of(), writer.nowMs());
+        again();
+    }
+
+    private void read(long first, long end) {
+        busy = true;
+        boolean _ =
+                partition.read(
+                        first,
+                        partition.log().sizes().messageBytes() / READ_SHARE,
+                        result -> {
+                            busy = false;
+                            boolean _ = writer.change(() -> arrived(first, end, result));
+                            if (result instanceof ReadResult.Batches(List<StoredBatch> batches)) {
+                                batches.forEach(batch -> batch.payload().release());
+                            }
+                        });
+    }
+
+    private void arrived(long first, long end, ReadResult result) {
+        PipelineView view = writer.machine.view(id);
+        if (view == null || !partition.isServing()) {
+            return;
+        }
+        problem = null;
+        long floor =
+                result instanceof ReadResult.BelowLowMark below
+                        ? below.lowMark()
+                        : partition.intents().floor();
+        if (first < floor) {
+            long lostEnd = Math.min(floor, end);
+            LOG.warn(
+                    "retention deleted offsets {} to {} of {} before the pipeline {} had read them",
+                    first,
+                    lostEnd - 1,
+                    partition.place(),
+                    view.name());
+            pass(first, lostEnd, Reading.LOST);
+        } else if (result instanceof ReadResult.Batches(List<StoredBatch> batches)
+                && !batches.isEmpty()) {
+            scan(first, end, batches);
+        } else if (result instanceof ReadResult.Damaged bad) {
+            problem =
+                    partition.place()
+                            + " cannot be read at offset "
+                            + bad.offset()
+                            + ": "
+                            + bad.what();
+            pause(DAMAGE_RETRY_MS);
+        } else {
+            pause(RETRY_MS);
+        }
+    }
+
+    private void pause(long delayMs) {
+        busy = true;
+        writer.later(delayMs, () -> busy = false);
+    }
+
+    private void scan(long first, long end, List<StoredBatch> batches) {
+        from = first;
+        to = Math.min(end, batches.getLast().lastOffset() + 1);
+        foundBytes = 0;
+        for (StoredBatch batch : batches) {
+            if (batch.baseOffset() < to
+                    && !batch.control()
+                    && !partition.intents().isDropped(batch.baseOffset())) {
+                scan(BatchRecords.open(BatchRecords.view(batch), first, to));
+            }
+        }
+    }
+
+    private void scan(BatchReader records) {
+        while (records.next()) {
+            RecordView record = records.record();
+            if (found.size() >= MOST_EVENTS || foundBytes >= MOST_BYTES) {
+                to = record.offset();
+                return;
+            }
+            if (matches(record)) {
+                found.add(Events.of(record));
+                foundBytes += found.getLast().bytes().remaining();
+            }
+        }
+    }
+
+    private boolean matches(RecordView record) {
+        if (triggers.isEmpty()) {
+            return true;
+        }
+        String type = Events.text(record, ReservedHeaders.TYPE);
+        return type != null && triggers.stream().anyMatch(trigger -> trigger.matches(type));
+    }
+}

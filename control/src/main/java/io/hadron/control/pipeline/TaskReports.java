@@ -1,0 +1,287 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Session;
+import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.PipelineEntry;
+import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.core.pipeline.TaskDesk;
+import io.hadron.core.pipeline.Worker;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.KeyHash;
+import io.hadron.proto.batch.RecordBatchLayout;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.TaskOutput;
+import io.hadron.proto.wire.TaskRefusal;
+import io.hadron.proto.wire.TaskReport;
+import io.hadron.proto.wire.TaskReportKind;
+import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.proto.wire.TaskReportResponse;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the reports of workers. Outputs are checked before the commit point, so a committed output
+ * can always be written. Shard thread only.
+ */
+final class TaskReports {
+    /** Largest overhead of a record's encoding, beyond key, value and headers. */
+    private static final int RECORD_OVERHEAD = 64;
+
+    private final PipelineWriter writer;
+    private final TaskDesk desk;
+    private final List<Awaited> awaited = new ArrayList<>();
+
+    private record Completion(PipelineEntry.Ref ref, List<DeadLetterTarget> targets) {}
+
+    /** An answer that waits until outputs are in their streams. */
+    private record Awaited(WorkerChannel from, List<Completion> completions, Runnable answer) {}
+
+    /** An output cannot be accepted. */
+    private static final class Refused extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final ErrorCode code;
+
+        Refused(ErrorCode code, String message) {
+            super(message, null, false, false);
+            this.code = code;
+        }
+    }
+
+    TaskReports(PipelineWriter writer) {
+        this.writer = writer;
+        this.desk = writer.machine.desk();
+    }
+
+    /**
+     * @param outputs those of all reports, in order
+     */
+    void take(
+            WorkerChannel from,
+            long correlation,
+            TaskReportRequest request,
+            List<ReportedOutput> outputs) {
+        TaskReportResponse.Builder response = TaskReportResponse.newBuilder();
+        List<Completion> completions = new ArrayList<>();
+        if (request.getDrain()) {
+            desk.drain(from.worker);
+        }
+        int first = 0;
+        for (int i = 0; i < request.getReportsCount(); i++) {
+            TaskReport report = request.getReports(i);
+            Failure refusal =
+                    take(
+                            from.worker,
+                            report,
+                            outputs.subList(first, first + report.getOutputsCount()),
+                            completions);
+            first += report.getOutputsCount();
+            if (refusal != null) {
+                response.addRefusals(TaskRefusal.newBuilder().setReport(i).setFailure(refusal));
+            }
+            writer.limit();
+        }
+        Session session = from.channel.session();
+        Runnable answer =
+                () ->
+                        session.respond(
+                                Method.STAGE_REPORT, correlation, response.build(), List.of());
+        writer.afterCommit(
+                request.getAfterOutputs()
+                        ? () -> await(new Awaited(from, completions, answer))
+                        : answer,
+                () -> session.fail(Method.STAGE_REPORT, correlation, PipelineTerm.lost(writer)));
+    }
+
+    private void await(Awaited answer) {
+        awaited.add(answer);
+        outputsPlaced();
+    }
+
+    /** Gives the answers whose outputs are in their streams. */
+    void outputsPlaced() {
+        awaited.removeIf(each -> {
+            boolean placed =
+                    each.from.isClosed()
+                            || each.completions.stream()
+                                    .allMatch(done ->
+                                            writer.machine.isPlaced(done.ref, done.targets));
+            if (placed) {
+                each.answer.run();
+            }
+            return placed;
+        });
+    }
+
+    private @Nullable Failure take(
+            Worker worker,
+            TaskReport report,
+            List<ReportedOutput> outputs,
+            List<Completion> completions) {
+        long token = report.getToken();
+        long now = writer.nowMs();
+        // Above 2^63 the unsigned number is negative here.
+        long delayMs = report.getDelayMs() < 0 ? Long.MAX_VALUE : report.getDelayMs();
+        boolean live =
+                switch (report.getKind()) {
+                    case TASK_TAKE -> desk.take(worker, token, now);
+                    case TASK_TAKE_DURABLY -> {
+                        boolean taken = desk.take(worker, token, now);
+                        writer.machine.hurry();
+                        yield taken;
+                    }
+                    case TASK_EXTEND -> desk.extend(worker, token, delayMs, now);
+                    case TASK_RETRY ->
+                            fail(
+                                    worker,
+                                    report,
+                                    report.getReason(),
+                                    report.hasDelayMs() ? delayMs : TaskDesk.BACK_OFF);
+                    case TASK_REJECT -> fail(worker, report, report.getReason(), TaskDesk.GIVE_UP);
+                    case TASK_RETURN -> {
+                        desk.giveBack(worker, token);
+                        yield true;
+                    }
+                    case TASK_COMPLETE, TASK_KIND_MISSING, UNRECOGNIZED -> false;
+                };
+        if (report.getKind() == TaskReportKind.TASK_COMPLETE) {
+            try {
+                live = complete(worker, report, outputs, completions);
+            } catch (Refused e) {
+                String reason = String.valueOf(e.getMessage());
+                boolean _ = fail(worker, report, reason + " [" + e.code + "]", TaskDesk.BACK_OFF);
+                return Failures.of(e.code, reason);
+            }
+        }
+        return live
+                ? null
+                : Failures.of(
+                        ErrorCode.STALE_DELIVERY,
+                        "the task is no longer with this worker: its time was over, it was cancelled, or another worker has it");
+    }
+
+    private boolean fail(Worker worker, TaskReport report, String reason, long delayMs) {
+        boolean live =
+                desk.fail(
+                        worker,
+                        report.getToken(),
+                        report.getTookMs(),
+                        reason,
+                        delayMs,
+                        writer.nowMs());
+        if (live) {
+            writer.services
+                    .traffic()
+                    .stageEnded(worker.pipelineName(), worker.stage(), false, report.getTookMs());
+        }
+        return live;
+    }
+
+    private boolean complete(
+            Worker worker,
+            TaskReport report,
+            List<ReportedOutput> outputs,
+            List<Completion> completions)
+            throws Refused {
+        TaskDesk.Held held = desk.held(worker, report.getToken());
+        if (held == null) {
+            desk.giveBack(worker, report.getToken());
+            return false;
+        }
+        List<StageSpec.Output> declared = held.spec().outputs();
+        List<String> names = report.getOutputsList().stream().map(TaskOutput::getName).toList();
+        List<DeadLetterTarget> targets = new ArrayList<>(declared.size());
+        List<ByteBuffer> bytes = new ArrayList<>(declared.size());
+        if (names.size() != declared.size()
+                || !declared.stream().allMatch(output -> names.contains(output.name()))) {
+            throw new Refused(
+                    ErrorCode.OUTPUTS_MISMATCH,
+                    "the stage declares the outputs "
+                            + declared.stream().map(StageSpec.Output::name).toList()
+                            + ", but got "
+                            + names.stream()
+                                    .limit(StageSpec.MAX_OUTPUTS + 1L)
+                                    .map(Names::quoted)
+                                    .toList());
+        }
+        for (StageSpec.Output output : declared) {
+            int index = names.indexOf(output.name());
+            targets.add(target(held, output, report.getOutputs(index), outputs.get(index)));
+            bytes.add(outputs.get(index).bytes());
+        }
+        completions.add(new Completion(held.ref(), targets));
+        writer.services
+                .traffic()
+                .stageEnded(worker.pipelineName(), worker.stage(), true, report.getTookMs());
+        return desk.complete(
+                worker, report.getToken(), report.getTookMs(), targets, bytes, writer.nowMs());
+    }
+
+    private DeadLetterTarget target(
+            TaskDesk.Held held, StageSpec.Output declared, TaskOutput head, ReportedOutput output)
+            throws Refused {
+        String what = "the output " + declared.name();
+        Failure flaw = output.flaw();
+        if (flaw != null) {
+            throw new Refused(
+                    Objects.requireNonNullElse(
+                            ErrorCode.of(flaw.getCode()), ErrorCode.INVALID_BATCH),
+                    what + ": " + flaw.getMessage());
+        }
+        SchemaObject.StreamInfo stream = writer.metadata().stream(declared.stream());
+        if (stream == null || stream.spec().dedupe() != null) {
+            throw new Refused(
+                    ErrorCode.UNKNOWN_STREAM,
+                    what + " goes to " + declared.stream() + ", which was deleted");
+        }
+        long limit = Math.min(PipelineLimits.RECORD_BYTES, stream.spec().maxRecordSize().bytes());
+        if (output.bytes().remaining() - RecordBatchLayout.HEADER_SIZE > limit + RECORD_OVERHEAD) {
+            throw new Refused(
+                    ErrorCode.RECORD_TOO_LARGE,
+                    what
+                            + " has "
+                            + output.bytes().remaining()
+                            + " bytes, "
+                            + limit
+                            + " are allowed");
+        }
+        int partitions = stream.spec().partitions();
+        if (head.hasPartition() && Integer.toUnsignedLong(head.getPartition()) >= partitions) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    what
+                            + " names partition "
+                            + Integer.toUnsignedString(head.getPartition())
+                            + ", but "
+                            + declared.stream()
+                            + " has "
+                            + partitions);
+        }
+        return new DeadLetterTarget(
+                stream.id(),
+                head.hasPartition()
+                        ? head.getPartition()
+                        : partition(held, output.bytes(), partitions));
+    }
+
+    private int partition(TaskDesk.Held held, ByteBuffer output, int partitions) {
+        byte[] key = Events.record(output).copyKey();
+        if (key != null) {
+            return KeyHash.partition(key, partitions);
+        }
+        // Without any key, one input partition writes to one partition, so that its outputs share
+        // batches.
+        return held.keyHash() == InputEvent.NO_KEY
+                ? writer.partition.place().index() % partitions
+                : InputEvent.partition(held.keyHash(), partitions);
+    }
+}

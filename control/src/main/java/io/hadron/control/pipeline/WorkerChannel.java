@@ -1,0 +1,177 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.Blob;
+import io.hadron.core.pipeline.Graph;
+import io.hadron.core.pipeline.Task;
+import io.hadron.core.pipeline.TaskDesk;
+import io.hadron.core.pipeline.Worker;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.TaskHead;
+import io.hadron.proto.wire.TaskPush;
+import io.hadron.proto.wire.TaskShape;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The channel of one worker on one partition. Sends its tasks as fast as the socket takes them.
+ * Shard thread only.
+ */
+public final class WorkerChannel {
+    private static final long SOCKET_BYTES = 1 << 20;
+    private static final long PUSH_BYTES = 256 << 10;
+    private static final long RETRY_MS = 100;
+
+    final Worker worker;
+    final ClientChannel channel;
+
+    private final PipelineWriter writer;
+    private final Deque<Task> outgoing = new ArrayDeque<>();
+    private boolean busy;
+    private boolean closed;
+
+    WorkerChannel(Worker worker, ClientChannel channel, PipelineWriter writer) {
+        this.worker = worker;
+        this.channel = channel;
+        this.writer = writer;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void close() {
+        closed = true;
+        outgoing.clear();
+    }
+
+    /** Queues a task whose inputs are committed. */
+    void add(Task task) {
+        if (!closed) {
+            outgoing.add(task);
+        }
+    }
+
+    void send() {
+        while (!busy && !outgoing.isEmpty()) {
+            busy = true;
+            if (channel.session().pendingBytes() >= SOCKET_BYTES) {
+                channel.session()
+                        .onWritable(() -> writer.shard.execute(() -> writer.later(1, this::goOn)));
+                return;
+            }
+            List<Task> tasks = new ArrayList<>();
+            List<Blob> blobs = new ArrayList<>();
+            for (long bytes = 0; bytes < PUSH_BYTES && !outgoing.isEmpty(); ) {
+                Task task = outgoing.remove();
+                if (writer.machine.desk().held(worker, task.token()) == null) {
+                    writer.machine.desk().giveBack(worker, task.token());
+                    writer.queueFlush();
+                    continue;
+                }
+                tasks.add(task);
+                for (Blob input : task.inputs()) {
+                    blobs.add(input);
+                    bytes += input.size();
+                }
+            }
+            writer.payloads.load(blobs, loaded -> push(tasks, loaded));
+        }
+    }
+
+    private void goOn() {
+        busy = false;
+        send();
+    }
+
+    private void push(List<Task> tasks, PayloadCache.Loaded loaded) {
+        Failure failure = loaded.failure();
+        if (closed) {
+            return;
+        }
+        if (failure != null) {
+            writer.later(
+                    RETRY_MS,
+                    () -> {
+                        tasks.forEach(task -> unreadable(task, failure));
+                        goOn();
+                    });
+            return;
+        }
+        if (!tasks.isEmpty()) {
+            channel.session()
+                    .push(
+                            channel.id(),
+                            header(tasks),
+                            loaded.payloads().stream().<Payload>map(HeapPayload::new).toList());
+        }
+        busy = false;
+        if (!outgoing.isEmpty()) {
+            writer.queueFlush(); // after a read from disk, the loop of send() has ended
+        }
+    }
+
+    /**
+     * Damage counts as a failed attempt, so that the instance is parked with the reason and others
+     * go on.
+     */
+    private void unreadable(Task task, Failure failure) {
+        if (failure.getCode() == ErrorCode.STORAGE_DAMAGED.number()) {
+            boolean _ =
+                    writer.machine
+                            .desk()
+                            .fail(
+                                    worker,
+                                    task.token(),
+                                    0,
+                                    failure.getMessage(),
+                                    TaskDesk.BACK_OFF,
+                                    writer.nowMs());
+        } else {
+            writer.machine.desk().giveBack(worker, task.token());
+        }
+    }
+
+    private static TaskPush header(List<Task> tasks) {
+        TaskPush.Builder push = TaskPush.newBuilder();
+        List<Graph> graphs = new ArrayList<>(1);
+        for (Task task : tasks) {
+            if (!graphs.contains(task.graph())) {
+                graphs.add(task.graph());
+                push.addShapes(shape(task));
+            }
+            push.addTasks(
+                    TaskHead.newBuilder()
+                            .setToken(task.token())
+                            .setOffset(task.offset())
+                            .setRun(task.run())
+                            .setAttempt(task.attempt())
+                            .setConfirm(task.confirm())
+                            .setShape(graphs.indexOf(task.graph())));
+        }
+        return push.build();
+    }
+
+    private static TaskShape.Builder shape(Task task) {
+        StageSpec stage = task.spec();
+        TaskShape.Builder shape =
+                TaskShape.newBuilder()
+                        .setRevision(task.graph().revision())
+                        .setTimeoutMs(stage.timeout().toMillis());
+        for (StageSpec.Dependency needed : stage.dependencies()) {
+            StageSpec from = task.graph().stage(task.graph().spec().stageIndex(needed.stage()));
+            shape.addInputs(needed.toString())
+                    .addInputStreams(
+                            from.outputs().get(from.outputIndex(needed.output())).stream()
+                                    .toString());
+        }
+        stage.outputs().forEach(output -> shape.addOutputs(output.name()));
+        return shape;
+    }
+}

@@ -1,0 +1,61 @@
+package io.hadron.core.model;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The specification of a pipeline, with all defaults filled in.
+ *
+ * @param input the stream whose events start instances, in the same namespace
+ * @param triggers patterns of event types; empty = every record starts an instance
+ * @param maxParallel running instances for each partition of the input
+ * @param start position at which a new pipeline begins; ignored for an existing one
+ * @param history ended instances that are kept for each partition
+ * @param deadLetter stream in the same namespace that gets the events of instances that are given
+ *     up; null = they are parked
+ */
+public record PipelineSpec(
+        ObjectName input,
+        List<String> triggers,
+        int maxParallel,
+        Ordering ordering,
+        StartPosition start,
+        int history,
+        @Nullable ObjectName deadLetter,
+        List<StageSpec> stages) {
+    public static final int MAX_STAGES = 100;
+    public static final int MAX_TRIGGERS = 100;
+    public static final int MAX_PARALLEL = 1_000_000;
+    public static final int DEFAULT_PARALLEL = 1_000;
+    public static final int MAX_HISTORY = 100_000;
+    public static final int DEFAULT_HISTORY = 10_000;
+
+    public PipelineSpec {
+        triggers = List.copyOf(triggers);
+        stages = List.copyOf(stages);
+        Range.check("maxParallel", maxParallel, 1, MAX_PARALLEL);
+        Range.check("history", history, 0, MAX_HISTORY);
+    }
+
+    /** Returns the position of a stage, or -1. */
+    public int stageIndex(String name) {
+        for (int i = 0; i < stages.size(); i++) {
+            if (stages.get(i).name().equals(name)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns all streams that the pipeline of this name writes to. */
+    public SortedSet<QualifiedName> targets(QualifiedName pipeline) {
+        SortedSet<QualifiedName> targets = new TreeSet<>();
+        stages.forEach(stage -> stage.outputs().forEach(output -> targets.add(output.stream())));
+        if (deadLetter != null) {
+            targets.add(pipeline.sibling(deadLetter));
+        }
+        return targets;
+    }
+}

@@ -1,0 +1,78 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.StageSpec;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/**
+ * One revision of a pipeline, with its stages by position. An instance keeps the graph that it
+ * began with.
+ */
+public final class Graph {
+    private final long revision;
+    private final PipelineSpec spec;
+    private final int[][] predecessors;
+    private final boolean[][] kept;
+
+    /** The open and ended instances of this revision. */
+    int users;
+
+    Graph(long revision, PipelineSpec spec) {
+        this.revision = revision;
+        this.spec = spec;
+        int count = spec.stages().size();
+        this.predecessors = new int[count][];
+        this.kept = new boolean[count][];
+        for (int i = 0; i < count; i++) {
+            predecessors[i] = stage(i).predecessors().stream().mapToInt(spec::stageIndex).toArray();
+            kept[i] = new boolean[stage(i).outputs().size()];
+        }
+        for (StageSpec stage : spec.stages()) {
+            for (StageSpec.Dependency needed : stage.dependencies()) {
+                int from = spec.stageIndex(needed.stage());
+                kept[from][stage(from).outputIndex(needed.output())] = true;
+            }
+        }
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    public PipelineSpec spec() {
+        return spec;
+    }
+
+    public StageSpec stage(int index) {
+        return spec.stages().get(index);
+    }
+
+    int size() {
+        return predecessors.length;
+    }
+
+    int[] predecessors(int stage) {
+        return predecessors[stage];
+    }
+
+    /** Tells whether another stage depends on the output, so that the instance must keep it. */
+    boolean keeps(int stage, int output) {
+        return kept[stage][output];
+    }
+
+    /** Returns a stage and all stages that wait for it, directly or not. */
+    BitSet from(int stage) {
+        BitSet found = new BitSet();
+        found.set(stage);
+        for (int before = 0; before != found.cardinality(); ) {
+            before = found.cardinality();
+            for (int i = 0; i < size(); i++) {
+                if (Arrays.stream(predecessors[i]).anyMatch(found::get)) {
+                    found.set(i);
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,30 @@
+package io.hadron.core.pipeline;
+
+/**
+ * An event that starts an instance.
+ *
+ * @param keyHash see {@link #hash}
+ * @param hops the number of pipelines that the event's ancestors have passed
+ * @param dueMs the end of the event's delay; 0 = none
+ * @param truncated the event is too large, and its bytes lack the value
+ * @param size of its bytes
+ */
+public record InputEvent(
+        long offset, long keyHash, int hops, long dueMs, boolean truncated, int size) {
+    /** The hash of an event without a key. */
+    public static final long NO_KEY = 0;
+
+    /**
+     * Combines two hashes of a key. The result is never {@link #NO_KEY}.
+     *
+     * @param partitioning the hash by which publishers choose a partition
+     */
+    public static long hash(int partitioning, int other) {
+        return (long) partitioning << 32 | Integer.toUnsignedLong(other | 1);
+    }
+
+    /** Returns the partition that publishers choose for the key. */
+    public static int partition(long keyHash, int partitions) {
+        return ((int) (keyHash >>> 32) & Integer.MAX_VALUE) % partitions;
+    }
+}

@@ -1,0 +1,179 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.StageSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The run of a pipeline for one event. */
+final class Instance {
+    static final Comparator<Instance> BY_OFFSET =
+            Comparator.comparingLong(instance -> instance.offset);
+
+    /**
+     * Failed attempts of a stage that the timeline keeps in a row: the first one and the latest
+     * ones.
+     */
+    private static final int KEPT_FAILURES = 3;
+
+    /** Lines that the timeline has beyond one for each stage. */
+    private static final int EXTRA_NOTES = 48;
+
+    private static final Note[] NO_NOTES = {};
+
+    final long offset;
+    final Graph graph;
+
+    /** See {@link InputEvent#hash}. */
+    final long keyHash;
+
+    /** By position; null = the stage is not ready yet. */
+    final @Nullable StageRun[] runs;
+
+    Blob root;
+    Phase phase = Phase.QUEUED;
+    int run = 1;
+    int hops;
+    long startedMs;
+
+    /** The end of the event's delay, or 0; for an ended instance, the time of its end. */
+    long timeMs;
+
+    /**
+     * The event was too large, and {@link #root} lacks its value. The instance can only be
+     * cancelled.
+     */
+    boolean truncated;
+
+    Note[] notes = NO_NOTES;
+
+    // The open instances of a key form a list.
+    boolean inLane;
+    @Nullable Instance before;
+    @Nullable Instance behind;
+
+    Instance(long offset, Graph graph, long keyHash, Blob root) {
+        this.offset = offset;
+        this.graph = graph;
+        this.keyHash = keyHash;
+        this.root = root;
+        this.runs = new StageRun[graph.size()];
+    }
+
+    boolean is(int stage, StageRun.State state) {
+        StageRun found = runs[stage];
+        return found != null && found.state == state;
+    }
+
+    int count(StageRun.State state) {
+        int count = 0;
+        for (int i = 0; i < runs.length; i++) {
+            count += is(i, state) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Tells whether a stage has not begun although all stages before it are done. */
+    boolean canBegin(int stage) {
+        if (runs[stage] != null) {
+            return false;
+        }
+        for (int earlier : graph.predecessors(stage)) {
+            if (!is(earlier, StageRun.State.DONE)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the event, followed by the outputs that the stage depends on. */
+    List<Blob> inputs(int stage) {
+        List<StageSpec.Dependency> needed = graph.stage(stage).dependencies();
+        List<Blob> inputs = new ArrayList<>(1 + needed.size());
+        inputs.add(root);
+        for (StageSpec.Dependency dependency : needed) {
+            StageRun from =
+                    Objects.requireNonNull(runs[graph.spec().stageIndex(dependency.stage())]);
+            inputs.add(
+                    Objects.requireNonNull(
+                            from.results()[from.spec().outputIndex(dependency.output())].kept));
+        }
+        return inputs;
+    }
+
+    /** Returns all payloads that the instance keeps, in the order of {@link #replaceBlobs}. */
+    List<Blob> blobs() {
+        List<Blob> all = new ArrayList<>(4);
+        replaceBlobs(blob -> {
+            all.add(blob);
+            return blob;
+        });
+        return all;
+    }
+
+    void replaceBlobs(UnaryOperator<Blob> replacement) {
+        root = replacement.apply(root);
+        for (StageRun each : runs) {
+            if (each != null && each.results != null) {
+                for (StageRun.Result result : each.results) {
+                    if (result.kept != null) {
+                        result.kept = replacement.apply(result.kept);
+                    }
+                }
+            }
+        }
+    }
+
+    long storedBytes() {
+        long bytes = 0;
+        for (Blob blob : blobs()) {
+            bytes += blob.size();
+        }
+        return bytes;
+    }
+
+    void note(Note note) {
+        int dropped = note.kind() == Note.Kind.FAILED ? surplusFailure(note.stage()) : -1;
+        if (dropped < 0 && notes.length >= runs.length + EXTRA_NOTES) {
+            dropped = oldestExpendable();
+        }
+        if (dropped < 0) {
+            notes = Arrays.copyOf(notes, notes.length + 1);
+        } else {
+            System.arraycopy(notes, dropped + 1, notes, dropped, notes.length - dropped - 1);
+        }
+        notes[notes.length - 1] = note;
+    }
+
+    /**
+     * Returns the position of the second failure in the stage's latest row of failures, or -1 if
+     * the row is short.
+     */
+    private int surplusFailure(int stage) {
+        int found = 0;
+        int second = -1;
+        for (int i = notes.length - 1; i >= 0; i--) {
+            if (notes[i].stage() == stage) {
+                if (notes[i].kind() != Note.Kind.FAILED) {
+                    break;
+                }
+                found++;
+                second = found == KEPT_FAILURES - 1 ? i : second;
+            }
+        }
+        return found >= KEPT_FAILURES ? second : -1;
+    }
+
+    private int oldestExpendable() {
+        for (int i = 0; i < notes.length / 2; i++) {
+            if (notes[i].kind() != Note.Kind.DONE) {
+                return i;
+            }
+        }
+        return 0;
+    }
+}

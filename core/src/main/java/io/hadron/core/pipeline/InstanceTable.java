@@ -1,0 +1,147 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.Ordering;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instances of one pipeline on one partition, by their state. It decides which of them may run.
+ */
+final class InstanceTable {
+    /** Open and ended instances. */
+    final TreeMap<Long, Instance> all = new TreeMap<>();
+
+    /** Instances with a parked stage. */
+    final TreeSet<Instance> parked = new TreeSet<>(Instance.BY_OFFSET);
+
+    final TreeSet<Instance> queued = new TreeSet<>(Instance.BY_OFFSET);
+    final TreeSet<Instance> delayed =
+            new TreeSet<>(
+                    Comparator.<Instance>comparingLong(instance -> instance.timeMs)
+                            .thenComparing(Instance.BY_OFFSET));
+
+    /** Ended instances, in the order of their ends. */
+    final SequencedSet<Instance> history = new LinkedHashSet<>();
+
+    int running;
+    long historyBytes;
+
+    private final Map<Long, Instance> lastOfKey = new TreeMap<>();
+
+    int open() {
+        return all.size() - history.size();
+    }
+
+    /** Puts the instance behind the open instances of its key, if its revision asks for order. */
+    void joinLane(Instance instance) {
+        if (instance.graph.spec().ordering() == Ordering.KEY
+                && instance.keyHash != InputEvent.NO_KEY) {
+            instance.inLane = true;
+            instance.before = lastOfKey.put(instance.keyHash, instance);
+            if (instance.before != null) {
+                instance.before.behind = instance;
+            }
+        }
+    }
+
+    /** Takes the instance out of its key's list. The next instance may then run. */
+    void leaveLane(Instance instance) {
+        if (!instance.inLane) {
+            return;
+        }
+        Instance before = instance.before;
+        Instance behind = instance.behind;
+        instance.inLane = false;
+        instance.before = null;
+        instance.behind = null;
+        if (before != null) {
+            before.behind = behind;
+        }
+        if (behind != null) {
+            behind.before = before;
+            if (behind.phase == Phase.BEHIND_KEY) {
+                admit(behind);
+            }
+        } else if (before != null) {
+            lastOfKey.put(instance.keyHash, before);
+        } else {
+            lastOfKey.remove(instance.keyHash);
+        }
+    }
+
+    /** Lets an instance wait for its key, its time or a free place. */
+    void admit(Instance instance) {
+        move(
+                instance,
+                instance.before != null
+                        ? Phase.BEHIND_KEY
+                        : instance.timeMs > 0 ? Phase.DELAYED : Phase.QUEUED);
+    }
+
+    void move(Instance instance, Phase to) {
+        switch (instance.phase) {
+            case DELAYED -> delayed.remove(instance);
+            case QUEUED -> queued.remove(instance);
+            case RUNNING -> running--;
+            case DONE, CANCELLED, DEAD_LETTERED -> {
+                history.remove(instance);
+                historyBytes -= instance.storedBytes();
+            }
+            case BEHIND_KEY, PARKED -> {}
+        }
+        instance.phase = to;
+        enter(instance);
+    }
+
+    private void enter(Instance instance) {
+        switch (instance.phase) {
+            case DELAYED -> delayed.add(instance);
+            case QUEUED -> queued.add(instance);
+            case RUNNING -> running++;
+            case DONE, CANCELLED, DEAD_LETTERED -> {
+                history.add(instance);
+                historyBytes += instance.storedBytes();
+            }
+            case BEHIND_KEY, PARKED -> {}
+        }
+    }
+
+    /** Adds an instance of a snapshot. */
+    void restore(Instance instance) {
+        all.put(instance.offset, instance);
+        enter(instance);
+        if (instance.count(StageRun.State.PARKED) > 0) {
+            parked.add(instance);
+        }
+    }
+
+    /** Restores the link of an instance to the one before it, after all instances were added. */
+    void restoreLane(Instance instance, @Nullable Instance before, boolean last) {
+        instance.inLane = true;
+        instance.before = before;
+        if (before != null) {
+            before.behind = instance;
+        }
+        if (last) {
+            lastOfKey.put(instance.keyHash, instance);
+        }
+    }
+
+    /**
+     * Removes and returns the oldest ended instance if the history is too large; otherwise null.
+     */
+    @Nullable Instance expire(int most) {
+        if (history.size() <= most && historyBytes <= PipelineLimits.HISTORY_BYTES) {
+            return null;
+        }
+        Instance oldest = history.removeFirst();
+        historyBytes -= oldest.storedBytes();
+        all.remove(oldest.offset);
+        return oldest;
+    }
+}

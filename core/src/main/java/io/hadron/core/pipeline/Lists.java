@@ -1,0 +1,35 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.consumer.ByteReader;
+import io.hadron.core.consumer.ByteWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Writes and reads a collection as its size, followed by its items. */
+final class Lists {
+    private Lists() {}
+
+    static <T> void write(ByteWriter out, Collection<T> items, Consumer<T> writer) {
+        out.writeNumber(items.size());
+        items.forEach(writer);
+    }
+
+    static <T> List<T> read(ByteReader in, Supplier<T> reader) {
+        int count = in.readCount(1);
+        List<T> items = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            items.add(reader.get());
+        }
+        return items;
+    }
+
+    /** Runs the reader once for each item. */
+    static void each(ByteReader in, Runnable reader) {
+        for (int left = in.readCount(1); left > 0; left--) {
+            reader.run();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.hadron.core.pipeline;
+
+/**
+ * A task at a worker. It counts only while its run still names it. Offers end with the leader's
+ * term.
+ */
+final class Offer {
+    final long token;
+    final Worker worker;
+    final StageRun run;
+    final long offeredMs;
+    final long bytes;
+
+    /** The end of the attempt's time limit; 0 until the worker takes the task. */
+    long deadlineMs;
+
+    Offer(long token, Worker worker, StageRun run, long offeredMs, long bytes) {
+        this.token = token;
+        this.worker = worker;
+        this.run = run;
+        this.offeredMs = offeredMs;
+        this.bytes = bytes;
+    }
+
+    boolean isLive() {
+        return equals(run.offer);
+    }
+
+    PipelineEntry.Ref ref() {
+        return new PipelineEntry.Ref(worker.pipeline.id, run.instance.offset, run.stage);
+    }
+}

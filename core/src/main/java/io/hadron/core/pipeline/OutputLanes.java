@@ -1,0 +1,101 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StageSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The outputs of all pipelines of a partition that are on their way. */
+final class OutputLanes {
+    static final Comparator<DeadLetterTarget> ORDER =
+            Comparator.comparing(DeadLetterTarget::stream)
+                    .thenComparingInt(DeadLetterTarget::partition);
+
+    final SortedMap<DeadLetterTarget, OutputLane> lanes = new TreeMap<>(ORDER);
+
+    /** The lanes that have batches. */
+    final SortedMap<DeadLetterTarget, OutputLane> busy = new TreeMap<>(ORDER);
+
+    int epoch;
+    int batchBytes;
+
+    private final PayloadTable payloads;
+    private final Map<QualifiedName, Long> unplaced = new TreeMap<>();
+    private final List<OutputLane.Batch> open = new ArrayList<>();
+
+    OutputLanes(PayloadTable payloads) {
+        this.payloads = payloads;
+    }
+
+    /**
+     * Begins the producer epoch of a term. After a forced recovery the state may lack sequences
+     * that were used; within the old epoch, new outputs would be dropped as repeats.
+     */
+    void begin(long term, int largestBatch) {
+        batchBytes = largestBatch;
+        int next = (int) Math.min(term, Short.MAX_VALUE);
+        if (next > epoch) {
+            epoch = next;
+            lanes.values().removeIf(lane -> lane.batches.isEmpty());
+            lanes.values().forEach(lane -> lane.nextSequence = 0);
+        }
+    }
+
+    void add(DeadLetterTarget target, QualifiedName stream, Output output) {
+        OutputLane lane = lanes.computeIfAbsent(target, _ -> new OutputLane(target, stream));
+        OutputLane.Batch batch = lane.batches.peekLast();
+        if (batch == null
+                || batch.logOffset >= 0
+                || batch.boundBytes + output.boundBytes() > batchBytes) {
+            batch = new OutputLane.Batch(epoch, lane.nextSequence);
+            lane.batches.add(batch);
+            open.add(batch);
+        }
+        lane.nextSequence++;
+        put(lane, batch, output);
+    }
+
+    void put(OutputLane lane, OutputLane.Batch batch, Output output) {
+        batch.add(output);
+        payloads.hold(output.blob());
+        unplaced.merge(lane.stream, (long) output.blob().size(), Long::sum);
+        busy.put(lane.target, lane);
+    }
+
+    void seal(long logOffset) {
+        open.forEach(batch -> batch.logOffset = logOffset);
+        open.clear();
+    }
+
+    /** Removes the oldest batch of a lane, and returns it. */
+    OutputLane.Batch placed(DeadLetterTarget target) {
+        OutputLane lane =
+                Objects.requireNonNull(busy.get(target), "no batch is on its way to the partition");
+        OutputLane.Batch batch = lane.batches.remove();
+        for (Output output : batch.outputs) {
+            payloads.release(output.blob());
+            unplaced.merge(
+                    lane.stream, (long) -output.blob().size(), (a, b) -> a + b == 0 ? null : a + b);
+        }
+        if (lane.batches.isEmpty()) {
+            busy.remove(target);
+        }
+        return batch;
+    }
+
+    /** Tells whether the stage must wait because one of its streams does not take its outputs. */
+    boolean holdsBack(StageSpec stage) {
+        for (StageSpec.Output output : stage.outputs()) {
+            if (unplaced.getOrDefault(output.stream(), 0L) >= PipelineLimits.UNPLACED_BYTES) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,94 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.PipelineSpec;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of the log. Only entries change the stored state. Their meaning, which includes the
+ * progress that follows from them, never changes.
+ */
+public sealed interface PipelineEntry {
+    /** A stage of an instance. */
+    record Ref(ObjectId pipeline, long offset, int stage) {}
+
+    /** The stream and partition of an output, and the size of its bytes. */
+    record Out(DeadLetterTarget target, int size) {}
+
+    /**
+     * A leader begins. Its outputs go in batches of at most {@code batchBytes}, unless one output
+     * is larger.
+     */
+    record Begun(long term, long atMs, int batchBytes) implements PipelineEntry {}
+
+    /** A pipeline is new or has a new revision. The start only counts for a new one. */
+    record Defined(
+            ObjectId pipeline,
+            String name,
+            long revision,
+            PipelineSpec spec,
+            @Nullable DeadLetterTarget deadLetter,
+            long start,
+            long atMs)
+            implements PipelineEntry {}
+
+    /** A pipeline was deleted. Its committed outputs still go out. */
+    record Removed(ObjectId pipeline) implements PipelineEntry {}
+
+    /**
+     * The offsets from {@code from} to {@code to} of the input were looked at. They begin at the
+     * head, or at a range that was undecided.
+     */
+    record Started(
+            ObjectId pipeline,
+            long atMs,
+            long from,
+            long to,
+            Reading reading,
+            List<InputEvent> events)
+            implements PipelineEntry {}
+
+    /** The result of looking at offsets of the input. */
+    enum Reading {
+        READ,
+        /** The records belong to an open transaction. They are read when it has ended. */
+        UNDECIDED,
+        /** Retention has deleted the records. */
+        LOST
+    }
+
+    /** The delays that end at this time or earlier are over. */
+    record Woken(ObjectId pipeline, long dueMs, long atMs) implements PipelineEntry {}
+
+    /** An attempt begins. */
+    record Taken(Ref ref, long atMs, String worker) implements PipelineEntry {}
+
+    /**
+     * An attempt has succeeded. This is the commit point of the stage, its outputs and the stages
+     * that become ready.
+     */
+    record Completed(Ref ref, long atMs, long tookMs, List<Out> outputs) implements PipelineEntry {}
+
+    /** An attempt has failed. The next one is due at {@code dueMs}; -1 = the stage is given up. */
+    record Failed(Ref ref, long atMs, long tookMs, String reason, long dueMs)
+            implements PipelineEntry {}
+
+    /** The oldest batch for a partition is committed there. The offset is -1 if it is not known. */
+    record Placed(DeadLetterTarget target, long baseOffset) implements PipelineEntry {}
+
+    /** An operator has changed an instance. The stage is -1 for all stages. */
+    record Ordered(Order order, Ref ref, long atMs, String who) implements PipelineEntry {}
+
+    enum Order {
+        RETRY,
+        CANCEL,
+        RERUN
+    }
+
+    record PauseChanged(ObjectId pipeline, boolean paused) implements PipelineEntry {}
+
+    /** All payloads of an instance are in this record again, so that the log can be trimmed. */
+    record Moved(ObjectId pipeline, long offset) implements PipelineEntry {}
+}

@@ -1,0 +1,30 @@
+package io.hadron.core.pipeline;
+
+/** The fixed limits of pipelines. */
+public final class PipelineLimits {
+    /** The size of key, value and headers of an event that starts an instance, and of an output. */
+    public static final int RECORD_BYTES = 1 << 20;
+
+    /** Open instances of one pipeline on one partition. Further events wait in the stream. */
+    public static final int OPEN_INSTANCES = 1_000_000;
+
+    /** The number of pipelines that an event and its ancestors may have passed. */
+    public static final int HOPS = 100;
+
+    /**
+     * A stage gets no tasks while a partition has this many bytes of outputs for one of the stage's
+     * streams that are not there yet.
+     */
+    public static final long UNPLACED_BYTES = 16L << 20;
+
+    /** The stored inputs of the ended instances of one pipeline on one partition. */
+    public static final long HISTORY_BYTES = 256L << 20;
+
+    /** The inputs of the tasks that one worker holds on one partition. One task may exceed it. */
+    public static final long WORKER_BYTES = 32L << 20;
+
+    /** The length at which the reason of a failure is cut. */
+    public static final int REASON_LENGTH = 200;
+
+    private PipelineLimits() {}
+}

@@ -1,0 +1,239 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.consumer.ByteReader;
+import io.hadron.core.consumer.ByteWriter;
+import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.PipelineEntry.Begun;
+import io.hadron.core.pipeline.PipelineEntry.Completed;
+import io.hadron.core.pipeline.PipelineEntry.Defined;
+import io.hadron.core.pipeline.PipelineEntry.Failed;
+import io.hadron.core.pipeline.PipelineEntry.Moved;
+import io.hadron.core.pipeline.PipelineEntry.Ordered;
+import io.hadron.core.pipeline.PipelineEntry.Out;
+import io.hadron.core.pipeline.PipelineEntry.PauseChanged;
+import io.hadron.core.pipeline.PipelineEntry.Placed;
+import io.hadron.core.pipeline.PipelineEntry.Ref;
+import io.hadron.core.pipeline.PipelineEntry.Removed;
+import io.hadron.core.pipeline.PipelineEntry.Started;
+import io.hadron.core.pipeline.PipelineEntry.Taken;
+import io.hadron.core.pipeline.PipelineEntry.Woken;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The log records of pipelines: the byte {@code p}, the size of the payloads as four bytes, the
+ * payloads, the entries. Entries name only the sizes of their payloads, in order, so a replay skips
+ * the payloads.
+ */
+public final class PipelineRecords {
+    static final int HEAD_BYTES = 5;
+
+    private static final byte MARK = 'p';
+
+    private PipelineRecords() {}
+
+    /** Tells a record of pipelines from one of consumer groups, which begins with its version. */
+    public static boolean isOne(ByteBuffer record) {
+        return record.remaining() >= HEAD_BYTES && record.get(record.position()) == MARK;
+    }
+
+    /** Encodes one record. */
+    public static byte[] encode(List<ByteBuffer> payloads, List<PipelineEntry> entries) {
+        ByteWriter out = new ByteWriter();
+        entries.forEach(entry -> write(out, entry));
+        int size = 0;
+        for (ByteBuffer payload : payloads) {
+            size += payload.remaining();
+        }
+        ByteBuffer record =
+                ByteBuffer.allocate(HEAD_BYTES + size + out.size()).put(MARK).putInt(size);
+        payloads.forEach(payload -> record.put(payload.duplicate()));
+        return record.put(out.toBytes()).array();
+    }
+
+    /** Returns all payloads of a record, one after another. */
+    public static ByteBuffer payloads(ByteBuffer record) {
+        int size = record.getInt(record.position() + 1);
+        if (size < 0 || size > record.remaining() - HEAD_BYTES) {
+            throw new MalformedConsumerDataException(
+                    "a record cannot hold payloads of " + size + " bytes");
+        }
+        return record.slice(record.position() + HEAD_BYTES, size);
+    }
+
+    /** Decodes the entries of a record, or throws {@link MalformedConsumerDataException}. */
+    public static List<PipelineEntry> entries(ByteBuffer record) {
+        int skipped = HEAD_BYTES + payloads(record).remaining();
+        ByteReader in =
+                new ByteReader(
+                        record.slice(record.position() + skipped, record.remaining() - skipped));
+        List<PipelineEntry> entries = new ArrayList<>();
+        while (!in.atEnd()) {
+            entries.add(read(in));
+        }
+        return entries;
+    }
+
+    private static void write(ByteWriter out, PipelineEntry entry) {
+        switch (entry) {
+            case Begun e -> numbers(out, 1, e.term(), e.atMs(), e.batchBytes());
+            case Defined e -> {
+                numbers(out, 2, e.pipeline().value());
+                out.writeText(e.name());
+                out.writeNumber(e.revision());
+                PipelineSpecCodec.write(out, e.spec());
+                out.writeTarget(e.deadLetter());
+                numbers(out, e.start(), e.atMs());
+            }
+            case Removed e -> numbers(out, 3, e.pipeline().value());
+            case Started e -> {
+                numbers(
+                        out,
+                        4,
+                        e.pipeline().value(),
+                        e.atMs(),
+                        e.from(),
+                        e.to(),
+                        Stored.READINGS.indexOf(e.reading()));
+                Lists.write(
+                        out,
+                        e.events(),
+                        event -> {
+                            out.writeNumber(event.offset() - e.from());
+                            out.writeSigned(event.keyHash());
+                            numbers(
+                                    out,
+                                    event.hops(),
+                                    event.dueMs(),
+                                    event.truncated() ? 1 : 0,
+                                    event.size());
+                        });
+            }
+            case Woken e -> numbers(out, 5, e.pipeline().value(), e.dueMs(), e.atMs());
+            case Taken e -> {
+                write(out, 6, e.ref(), e.atMs());
+                out.writeText(e.worker());
+            }
+            case Completed e -> {
+                write(out, 7, e.ref(), e.atMs());
+                out.writeNumber(e.tookMs());
+                Lists.write(
+                        out,
+                        e.outputs(),
+                        output -> {
+                            out.writeTarget(output.target());
+                            out.writeNumber(output.size());
+                        });
+            }
+            case Failed e -> {
+                write(out, 8, e.ref(), e.atMs());
+                out.writeNumber(e.tookMs());
+                out.writeText(e.reason());
+                out.writeSigned(e.dueMs());
+            }
+            case Placed e -> {
+                out.writeNumber(9);
+                out.writeTarget(e.target());
+                out.writeSigned(e.baseOffset());
+            }
+            case Ordered e -> {
+                out.writeNumber(10);
+                write(out, Stored.ORDERS.indexOf(e.order()), e.ref(), e.atMs());
+                out.writeText(e.who());
+            }
+            case PauseChanged e -> numbers(out, 11, e.pipeline().value(), e.paused() ? 1 : 0);
+            case Moved e -> numbers(out, 12, e.pipeline().value(), e.offset());
+        }
+    }
+
+    private static void write(ByteWriter out, int type, Ref ref, long atMs) {
+        numbers(out, type, ref.pipeline().value(), ref.offset(), ref.stage() + 1L, atMs);
+    }
+
+    static void numbers(ByteWriter out, long... numbers) {
+        for (long number : numbers) {
+            out.writeNumber(number);
+        }
+    }
+
+    private static PipelineEntry read(ByteReader in) {
+        int type = in.readInt();
+        return switch (type) {
+            case 1 -> new Begun(in.readNumber(), in.readNumber(), in.readInt());
+            case 2 ->
+                    new Defined(
+                            in.readObject(),
+                            in.readText(),
+                            in.readNumber(),
+                            PipelineSpecCodec.read(in),
+                            in.readTarget(),
+                            in.readNumber(),
+                            in.readNumber());
+            case 3 -> new Removed(in.readObject());
+            case 4 -> readStarted(in);
+            case 5 -> new Woken(in.readObject(), in.readNumber(), in.readNumber());
+            case 6 -> new Taken(ref(in), in.readNumber(), in.readText());
+            case 7 ->
+                    new Completed(
+                            ref(in),
+                            in.readNumber(),
+                            in.readNumber(),
+                            Lists.read(in, () -> new Out(target(in), in.readInt())));
+            case 8 ->
+                    new Failed(
+                            ref(in),
+                            in.readNumber(),
+                            in.readNumber(),
+                            in.readText(),
+                            in.readSigned());
+            case 9 -> new Placed(target(in), in.readSigned());
+            case 10 ->
+                    new Ordered(
+                            Stored.read(in, Stored.ORDERS),
+                            ref(in),
+                            in.readNumber(),
+                            in.readText());
+            case 11 -> new PauseChanged(in.readObject(), in.readFlag());
+            case 12 -> new Moved(in.readObject(), in.readNumber());
+            default ->
+                    throw new MalformedConsumerDataException("unknown entry of pipelines: " + type);
+        };
+    }
+
+    private static Started readStarted(ByteReader in) {
+        ObjectId pipeline = in.readObject();
+        long atMs = in.readNumber();
+        long from = in.readNumber();
+        return new Started(
+                pipeline,
+                atMs,
+                from,
+                in.readNumber(),
+                Stored.read(in, Stored.READINGS),
+                Lists.read(
+                        in,
+                        () ->
+                                new InputEvent(
+                                        from + in.readNumber(),
+                                        in.readSigned(),
+                                        in.readInt(),
+                                        in.readNumber(),
+                                        in.readFlag(),
+                                        in.readInt())));
+    }
+
+    private static Ref ref(ByteReader in) {
+        return new Ref(in.readObject(), in.readNumber(), in.readInt() - 1);
+    }
+
+    static DeadLetterTarget target(ByteReader in) {
+        DeadLetterTarget target = in.readTarget();
+        if (target == null) {
+            throw new MalformedConsumerDataException("an output without a stream");
+        }
+        return target;
+    }
+}

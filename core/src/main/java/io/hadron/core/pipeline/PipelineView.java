@@ -1,0 +1,185 @@
+package io.hadron.core.pipeline;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A pipeline on one partition, for reading. */
+public final class PipelineView {
+    private static final int SCANNED = 1_000;
+
+    private final Pipeline pipeline;
+    private final OutputLanes outputs;
+    private final @Nullable TaskDesk desk;
+
+    /**
+     * The figures of one stage.
+     *
+     * @param waiting runs that are ready, including those in back-off
+     * @param oldestMs when the oldest unfinished run became ready; 0 = there is none
+     */
+    public record Stage(
+            String name,
+            int waiting,
+            int backingOff,
+            int inFlight,
+            int parked,
+            long done,
+            long failed,
+            long oldestMs,
+            List<String> workers) {}
+
+    /**
+     * Numbers of instances. {@code lost} counts offsets that retention deleted before the pipeline
+     * had read them.
+     */
+    public record Counts(
+            int open,
+            int running,
+            int parked,
+            long started,
+            long done,
+            long cancelled,
+            long deadLettered,
+            long lost) {}
+
+    PipelineView(Pipeline pipeline, OutputLanes outputs, @Nullable TaskDesk desk) {
+        this.pipeline = pipeline;
+        this.outputs = outputs;
+        this.desk = desk;
+    }
+
+    public String name() {
+        return pipeline.name;
+    }
+
+    /** Returns the newest revision. */
+    public Graph graph() {
+        return pipeline.graph();
+    }
+
+    public boolean isPaused() {
+        return pipeline.paused;
+    }
+
+    /** Returns the next offset of the input to look at. */
+    public long head() {
+        return pipeline.head;
+    }
+
+    /** Returns the ranges below the head that are still to be read: the end by the first offset. */
+    public SortedMap<Long, Long> undecided() {
+        return Collections.unmodifiableSortedMap(pipeline.undecided);
+    }
+
+    /** Returns how many more events may start instances now. */
+    public int room() {
+        return pipeline.room();
+    }
+
+    public Counts counts() {
+        InstanceTable table = pipeline.instances;
+        return new Counts(
+                table.open(),
+                table.running,
+                table.parked.size(),
+                count(Pipeline.Count.STARTED),
+                count(Pipeline.Count.DONE),
+                count(Pipeline.Count.CANCELLED),
+                count(Pipeline.Count.DEAD_LETTERED),
+                count(Pipeline.Count.LOST));
+    }
+
+    private long count(Pipeline.Count count) {
+        return pipeline.counts[Stored.COUNTS.indexOf(count)];
+    }
+
+    /** Returns the number of committed outputs that are not in their streams yet. */
+    public long unplaced() {
+        return outputs.busy.values().stream()
+                .flatMap(lane -> lane.batches.stream())
+                .flatMap(batch -> batch.outputs.stream())
+                .filter(output -> output.ref().pipeline().equals(pipeline.id))
+                .count();
+    }
+
+    /**
+     * Returns the stages of the newest revision in their order, then those that only open instances
+     * of older revisions need.
+     */
+    public List<Stage> stages(long nowMs) {
+        SequencedSet<String> names = new LinkedHashSet<>();
+        graph().spec().stages().forEach(stage -> names.add(stage.name()));
+        pipeline.stages.forEach((name, queue) -> {
+            if (queue.active + queue.parked > 0) {
+                names.add(name);
+            }
+        });
+        return names.stream()
+                .map(name -> stage(name, Objects.requireNonNull(pipeline.stages.get(name)), nowMs))
+                .toList();
+    }
+
+    private Stage stage(String name, StageQueue queue, long nowMs) {
+        queue.promote(nowMs);
+        List<Worker> workers = desk == null ? List.of() : desk.workers(pipeline.id, name);
+        Stream<StageRun> held =
+                workers.stream()
+                        .flatMap(worker -> worker.held.values().stream())
+                        .filter(Offer::isLive)
+                        .map(offer -> offer.run);
+        // The runs of the oldest events, and those with the longest back-off, became ready first.
+        Stream<StageRun> queued =
+                Stream.concat(
+                        queue.due.stream().limit(SCANNED),
+                        queue.later.descendingSet().stream().limit(SCANNED));
+        long oldestMs = Stream.concat(held, queued).mapToLong(run -> run.sinceMs).min().orElse(0);
+        int waiting = queue.due.size() + queue.later.size();
+        return new Stage(
+                name,
+                waiting,
+                queue.later.size(),
+                queue.active - waiting,
+                queue.parked,
+                queue.done,
+                queue.failed,
+                oldestMs,
+                workers.stream().map(worker -> worker.name).sorted().toList());
+    }
+
+    public @Nullable InstanceView instance(long offset) {
+        Instance instance = pipeline.instances.all.get(offset);
+        return instance == null ? null : new InstanceView(instance);
+    }
+
+    /**
+     * Returns the instances from this offset on, ascending: all of them, or those with a parked
+     * stage.
+     */
+    public Stream<InstanceView> instances(long from, boolean parkedOnly) {
+        InstanceTable table = pipeline.instances;
+        Map.Entry<Long, Instance> first = table.all.ceilingEntry(from);
+        if (first == null) {
+            return Stream.empty();
+        }
+        Collection<Instance> tail =
+                parkedOnly
+                        ? table.parked.tailSet(first.getValue())
+                        : table.all.tailMap(from).values();
+        // The collection's own stream would count the whole tail first.
+        return StreamSupport.stream(
+                        Spliterators.spliteratorUnknownSize(tail.iterator(), Spliterator.ORDERED),
+                        false)
+                .map(InstanceView::new);
+    }
+}

@@ -1,0 +1,200 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.consumer.ByteReader;
+import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.model.QualifiedName;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reads the format of {@link SnapshotWriter}. */
+final class SnapshotReader {
+
+    private final ByteReader in;
+    private final PipelineState state = new PipelineState();
+    private final Map<Long, PayloadTable.Span> spans = new TreeMap<>();
+    private final List<String> texts = new ArrayList<>();
+    private final List<Link> links = new ArrayList<>();
+
+    /** The place of an instance in the list of its key. */
+    private record Link(Instance instance, long before, boolean last) {}
+
+    private SnapshotReader(ByteBuffer bytes) {
+        this.in = new ByteReader(bytes);
+    }
+
+    /** Reads a snapshot, or throws {@link MalformedConsumerDataException}. */
+    static PipelineState decode(ByteBuffer bytes) {
+        try {
+            return new SnapshotReader(bytes).read();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new MalformedConsumerDataException("the snapshot of pipelines is invalid: " + e);
+        }
+    }
+
+    private PipelineState read() {
+        if (in.readInt() != SnapshotWriter.VERSION) {
+            throw new MalformedConsumerDataException("a snapshot of pipelines of a newer version");
+        }
+        state.term = in.readNumber();
+        state.lastMs = in.readNumber();
+        state.payloads.passed(in.readNumber());
+        state.outputs.epoch = in.readInt();
+        state.outputs.batchBytes = in.readInt();
+        Lists.each(
+                in,
+                () -> {
+                    PayloadTable.Span span =
+                            state.payloads.restore(in.readNumber(), in.readNumber());
+                    spans.put(span.logOffset, span);
+                });
+        Lists.each(in, this::lane);
+        Lists.each(in, this::pipeline);
+        if (!in.atEnd()) {
+            throw new MalformedConsumerDataException("bytes follow the snapshot of pipelines");
+        }
+        return state;
+    }
+
+    private void lane() {
+        OutputLane lane = new OutputLane(PipelineRecords.target(in), QualifiedName.parse(text()));
+        lane.nextSequence = in.readNumber();
+        state.outputs.lanes.put(lane.target, lane);
+        Lists.each(
+                in,
+                () -> {
+                    OutputLane.Batch batch = new OutputLane.Batch(in.readInt(), in.readNumber());
+                    batch.logOffset = in.readNumber();
+                    lane.batches.add(batch);
+                    Lists.each(in, () -> state.outputs.put(lane, batch, output()));
+                });
+    }
+
+    private Output output() {
+        return new Output(
+                blob(),
+                text(),
+                new PipelineEntry.Ref(in.readObject(), in.readNumber(), in.readInt()),
+                in.readInt(),
+                in.readInt() - 1,
+                in.readInt(),
+                in.readFlag() ? new Output.Letter(text(), in.readInt(), text()) : null);
+    }
+
+    private void pipeline() {
+        Pipeline pipeline =
+                new Pipeline(
+                        in.readObject(), text(), in.readNumber(), state.payloads, state.outputs);
+        state.pipelines.put(pipeline.id, pipeline);
+        pipeline.paused = in.readFlag();
+        pipeline.deadLetter = in.readTarget();
+        Arrays.setAll(pipeline.counts, _ -> in.readNumber());
+        Lists.each(in, () -> pipeline.undecided.put(in.readNumber(), in.readNumber()));
+        Lists.each(
+                in, () -> pipeline.define(new Graph(in.readNumber(), PipelineSpecCodec.read(in))));
+        for (StageQueue queue : pipeline.stages.values()) {
+            queue.done = in.readNumber();
+            queue.failed = in.readNumber();
+        }
+        Lists.each(in, () -> instance(pipeline)); // the history
+        Lists.each(in, () -> instance(pipeline));
+        for (Link link : links) {
+            pipeline.instances.restoreLane(
+                    link.instance,
+                    link.before < 0 ? null : known(pipeline.instances.all, link.before),
+                    link.last);
+        }
+        links.clear();
+    }
+
+    private void instance(Pipeline pipeline) {
+        Instance instance =
+                new Instance(
+                        in.readNumber(),
+                        known(pipeline.graphs, in.readNumber()),
+                        in.readSigned(),
+                        state.payloads.hold(blob()));
+        instance.graph.users++;
+        instance.phase = Stored.read(in, Stored.PHASES);
+        instance.run = in.readInt();
+        instance.hops = in.readInt();
+        instance.startedMs = in.readNumber();
+        instance.timeMs = in.readNumber();
+        instance.truncated = in.readFlag();
+        if (in.readFlag()) {
+            links.add(new Link(instance, in.readSigned(), in.readFlag()));
+        }
+        for (int stage = 0; stage < instance.runs.length; stage++) {
+            if (in.readFlag()) {
+                StageRun run = run(instance, stage);
+                instance.runs[stage] = run;
+                pipeline.queue(run).add(run);
+            }
+        }
+        int notes = in.readCount(1);
+        if (notes > 0) {
+            instance.notes = new Note[notes];
+            Arrays.setAll(
+                    instance.notes,
+                    _ ->
+                            new Note(
+                                    instance.startedMs + in.readSigned(),
+                                    Stored.read(in, Stored.KINDS),
+                                    in.readInt() - 1,
+                                    in.readInt(),
+                                    in.readNumber(),
+                                    text(),
+                                    text()));
+        }
+        pipeline.instances.restore(instance);
+    }
+
+    private StageRun run(Instance instance, int stage) {
+        StageRun run = new StageRun(instance, stage, instance.startedMs + in.readSigned());
+        run.state = Stored.read(in, Stored.STATES);
+        run.attempts = in.readInt();
+        run.number = in.readInt();
+        run.dueMs = in.readNumber();
+        run.worker = text();
+        if (run.state == StageRun.State.DONE && !run.spec().outputs().isEmpty()) {
+            StageRun.Result[] results = new StageRun.Result[run.spec().outputs().size()];
+            for (int i = 0; i < results.length; i++) {
+                results[i] = new StageRun.Result();
+                results[i].partition = in.readInt();
+                results[i].offset = in.readSigned();
+                results[i].kept =
+                        instance.graph.keeps(stage, i) ? state.payloads.hold(blob()) : null;
+            }
+            run.results = results;
+        }
+        return run;
+    }
+
+    private Blob blob() {
+        return new Blob(known(spans, in.readNumber()), in.readInt(), in.readInt());
+    }
+
+    private String text() {
+        int number = in.readInt();
+        if (number > 0) {
+            return texts.get(number - 1);
+        }
+        String text = in.readText();
+        if (texts.size() < SnapshotWriter.TEXTS) {
+            texts.add(text);
+        }
+        return text;
+    }
+
+    private static <T> T known(Map<Long, T> map, long key) {
+        T found = map.get(key);
+        if (found == null) {
+            throw new MalformedConsumerDataException(
+                    "the snapshot of pipelines names the unknown number " + key);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,174 @@
+package io.hadron.core.pipeline;
+
+import static io.hadron.core.pipeline.PipelineRecords.numbers;
+
+import io.hadron.core.consumer.ByteWriter;
+import io.hadron.core.machine.Invariant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Writes the stored state, without payloads. Equal states have equal bytes. {@link SnapshotReader}
+ * reads them.
+ */
+final class SnapshotWriter {
+    static final int VERSION = 1;
+
+    /** A text is written once and then named by its number. This many texts are remembered. */
+    static final int TEXTS = 10_000;
+
+    private final ByteWriter out = new ByteWriter();
+    private final Map<String, Integer> texts = new TreeMap<>();
+
+    private SnapshotWriter() {}
+
+    static byte[] encode(PipelineState state) {
+        Invariant.check(state.payloads.openBytes() == 0, "a snapshot within a record");
+        SnapshotWriter writer = new SnapshotWriter();
+        writer.write(state);
+        return writer.out.toBytes();
+    }
+
+    private void write(PipelineState state) {
+        numbers(
+                out,
+                VERSION,
+                state.term,
+                state.lastMs,
+                state.payloads.position(),
+                state.outputs.epoch,
+                state.outputs.batchBytes);
+        Lists.write(
+                out, state.payloads.spans(), span -> numbers(out, span.logOffset, span.position));
+        Lists.write(out, state.outputs.lanes.values(), this::write);
+        Lists.write(out, state.pipelines.values(), this::write);
+    }
+
+    private void write(OutputLane lane) {
+        out.writeTarget(lane.target);
+        text(lane.stream.toString());
+        out.writeNumber(lane.nextSequence);
+        Lists.write(
+                out,
+                lane.batches,
+                batch -> {
+                    numbers(out, batch.epoch, batch.sequence, batch.logOffset);
+                    Lists.write(out, batch.outputs, this::write);
+                });
+    }
+
+    private void write(Output output) {
+        write(output.blob());
+        text(output.name());
+        numbers(
+                out,
+                output.ref().pipeline().value(),
+                output.ref().offset(),
+                output.ref().stage(),
+                output.run(),
+                output.index() + 1L,
+                output.hops());
+        Output.Letter letter = output.letter();
+        out.writeFlag(letter != null);
+        if (letter != null) {
+            text(letter.stage());
+            out.writeNumber(letter.attempts());
+            text(letter.reason());
+        }
+    }
+
+    private void write(Pipeline pipeline) {
+        out.writeNumber(pipeline.id.value());
+        text(pipeline.name);
+        out.writeNumber(pipeline.head);
+        out.writeFlag(pipeline.paused);
+        out.writeTarget(pipeline.deadLetter);
+        numbers(out, pipeline.counts);
+        Lists.write(
+                out,
+                pipeline.undecided.entrySet(),
+                range -> numbers(out, range.getKey(), range.getValue()));
+        Lists.write(
+                out,
+                pipeline.graphs.values(),
+                graph -> {
+                    out.writeNumber(graph.revision());
+                    PipelineSpecCodec.write(out, graph.spec());
+                });
+        pipeline.stages.values().forEach(queue -> numbers(out, queue.done, queue.failed));
+        Lists.write(out, pipeline.instances.history, this::write);
+        out.writeNumber(pipeline.instances.open());
+        for (Instance instance : pipeline.instances.all.values()) {
+            if (!instance.phase.isEnded()) {
+                write(instance);
+            }
+        }
+    }
+
+    private void write(Instance instance) {
+        numbers(out, instance.offset, instance.graph.revision());
+        out.writeSigned(instance.keyHash);
+        write(instance.root);
+        numbers(
+                out,
+                Stored.PHASES.indexOf(instance.phase),
+                instance.run,
+                instance.hops,
+                instance.startedMs,
+                instance.timeMs);
+        out.writeFlag(instance.truncated);
+        out.writeFlag(instance.inLane);
+        if (instance.inLane) {
+            out.writeSigned(instance.before == null ? -1 : instance.before.offset);
+            out.writeFlag(instance.behind == null);
+        }
+        for (StageRun run : instance.runs) {
+            out.writeFlag(run != null);
+            if (run != null) {
+                write(run);
+            }
+        }
+        out.writeNumber(instance.notes.length);
+        for (Note note : instance.notes) {
+            out.writeSigned(note.atMs() - instance.startedMs);
+            numbers(
+                    out,
+                    Stored.KINDS.indexOf(note.kind()),
+                    note.stage() + 1L,
+                    note.attempt(),
+                    note.tookMs());
+            text(note.who());
+            text(note.text());
+        }
+    }
+
+    private void write(StageRun run) {
+        out.writeSigned(run.sinceMs - run.instance.startedMs);
+        numbers(out, Stored.STATES.indexOf(run.state), run.attempts, run.number, run.dueMs);
+        text(run.worker);
+        for (StageRun.Result result : run.results()) {
+            out.writeNumber(result.partition);
+            out.writeSigned(result.offset);
+            if (result.kept != null) {
+                write(result.kept);
+            }
+        }
+    }
+
+    private void write(Blob blob) {
+        out.writeNumber(blob.logOffset());
+        out.writeNumber(blob.at());
+        out.writeNumber(blob.size());
+    }
+
+    private void text(String text) {
+        Integer known = texts.get(text);
+        out.writeNumber(known == null ? 0 : known);
+        if (known == null) {
+            out.writeText(text);
+            if (texts.size() < TEXTS) {
+                texts.put(text, texts.size() + 1);
+            }
+        }
+    }
+}

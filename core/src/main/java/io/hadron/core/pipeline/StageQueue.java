@@ -1,0 +1,54 @@
+package io.hadron.core.pipeline;
+
+import java.util.Comparator;
+import java.util.TreeSet;
+
+/**
+ * The unfinished runs of one stage of a pipeline, over all revisions. There is one queue for first
+ * attempts and retries, oldest event first.
+ */
+final class StageQueue {
+    final TreeSet<StageRun> due =
+            new TreeSet<>(Comparator.comparingLong(run -> run.instance.offset));
+    final TreeSet<StageRun> later =
+            new TreeSet<>(
+                    Comparator.<StageRun>comparingLong(run -> run.dueMs)
+                            .thenComparingLong(run -> run.instance.offset));
+
+    /** Runs that are ready or taken. */
+    int active;
+
+    int parked;
+    long done;
+    long failed;
+
+    /** Counts a run, and queues it if it is ready. */
+    void add(StageRun run) {
+        if (run.state == StageRun.State.READY) {
+            queue(run);
+        }
+        active += run.isActive() ? 1 : 0;
+        parked += run.state == StageRun.State.PARKED ? 1 : 0;
+    }
+
+    void queue(StageRun run) {
+        (run.dueMs > 0 ? later : due).add(run);
+    }
+
+    /** Undoes {@link #add}, and ends the run's offer. */
+    void remove(StageRun run) {
+        if (run.state == StageRun.State.READY && run.offer == null && !due.remove(run)) {
+            later.remove(run);
+        }
+        run.offer = null;
+        active -= run.isActive() ? 1 : 0;
+        parked -= run.state == StageRun.State.PARKED ? 1 : 0;
+    }
+
+    /** Makes the runs due whose back-off is over. */
+    void promote(long nowMs) {
+        while (!later.isEmpty() && later.first().dueMs <= nowMs) {
+            due.add(later.removeFirst());
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.ObjectId;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A client that handles one stage of a pipeline on this partition, during one term. */
+public final class Worker {
+    final Pipeline pipeline;
+    final String stage;
+    final String name;
+
+    /**
+     * Tasks whose end the worker has not reported, by token. A stale task counts too, since it may
+     * still occupy a handler.
+     */
+    final SortedMap<Long, Offer> held = new TreeMap<>();
+
+    int window;
+    long heldBytes;
+
+    Worker(Pipeline pipeline, String stage, String name, int window) {
+        this.pipeline = pipeline;
+        this.stage = stage;
+        this.name = name;
+        this.window = window;
+    }
+
+    public ObjectId pipeline() {
+        return pipeline.id;
+    }
+
+    public String pipelineName() {
+        return pipeline.name;
+    }
+
+    public String stage() {
+        return stage;
+    }
+
+    boolean hasRoom() {
+        return held.size() < window && heldBytes < PipelineLimits.WORKER_BYTES;
+    }
+}

@@ -1,0 +1,259 @@
+package io.hadron.server.request;
+
+import com.google.protobuf.MessageLite;
+import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.pipeline.PipelineOperations;
+import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.pipeline.ReportedOutput;
+import io.hadron.control.pipeline.WorkerChannel;
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Session;
+import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.InstancesRequest;
+import io.hadron.proto.wire.InstancesResponse;
+import io.hadron.proto.wire.PipelineAt;
+import io.hadron.proto.wire.PipelineFigures;
+import io.hadron.proto.wire.PipelineFindRequest;
+import io.hadron.proto.wire.PipelineFindResponse;
+import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.PipelineOrderRequest;
+import io.hadron.proto.wire.PipelineOrderResponse;
+import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.proto.wire.TaskReport;
+import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.server.session.Request;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the requests of stage workers and of operators to the pipelines of a partition. */
+final class PipelineRequests {
+    private static final int MAX_NAME = 100;
+    private static final int MAX_WINDOW = 4_096;
+
+    private final PartitionLookup lookup;
+    private final FreshMetadata fresh;
+    private final BatchChecks checks;
+
+    PipelineRequests(PartitionLookup lookup, FreshMetadata fresh, BatchChecks checks) {
+        this.lookup = lookup;
+        this.fresh = fresh;
+        this.checks = checks;
+    }
+
+    // ------------------------------------------------------------------ workers
+
+    void open(Request request, Channels channels) throws RequestFailure, FrameException {
+        StageOpenRequest header = request.header(StageOpenRequest.parser());
+        if (header.getWorker().length() > MAX_NAME
+                || header.getWindow() < 1
+                || header.getWindow() > MAX_WINDOW) {
+            throw new RequestFailure(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "a worker has a name of at most "
+                            + MAX_NAME
+                            + " characters, and holds 1 to "
+                            + MAX_WINDOW
+                            + " tasks");
+        }
+        Member member = new Member(controller(header.getAt()));
+        ClientChannel channel = channels.open(request, member);
+        StageOpenRequest named =
+                header.getWorker().isEmpty()
+                        ? header.toBuilder().setWorker(request.session().clientName()).build()
+                        : header;
+        member.shard().execute(() -> member.open(channel, named));
+    }
+
+    private ConsumerController controller(PipelineAt at) throws RequestFailure {
+        StreamController partition = lookup.partition(at.getGroup());
+        ConsumerController consumers = lookup.partitions().consumersOf(at.getGroup());
+        if (consumers == null) {
+            throw new RequestFailure(
+                    partition.isServing() ? starting(partition) : partition.notServing());
+        }
+        return consumers;
+    }
+
+    private static Failure starting(StreamController partition) {
+        return Failures.of(
+                ErrorCode.UNAVAILABLE, "the pipelines of " + partition.place() + " are starting");
+    }
+
+    private static Failure notLeading(ConsumerController consumers) {
+        return consumers.isLeading() ? starting(consumers.partition()) : consumers.notLeading();
+    }
+
+    /** A worker's channel as its session sees it. Its fields belong to the shard. */
+    private static final class Member implements Channels.Channel {
+        private final ConsumerController consumers;
+        private @Nullable PipelineTerm term;
+        private @Nullable WorkerChannel channel;
+
+        private Member(ConsumerController consumers) {
+            this.consumers = consumers;
+        }
+
+        Shard shard() {
+            return consumers.partition().shard();
+        }
+
+        void open(ClientChannel client, StageOpenRequest request) {
+            term = consumers.pipelines();
+            if (term == null) {
+                client.fail(Method.STAGE_OPEN, notLeading(consumers));
+            } else {
+                channel = term.open(client, request);
+            }
+        }
+
+        void report(
+                Session session,
+                long correlation,
+                TaskReportRequest request,
+                List<ReportedOutput> outputs) {
+            if (term == null || channel == null) {
+                session.fail(Method.STAGE_REPORT, correlation, notLeading(consumers));
+            } else {
+                term.report(channel, correlation, request, outputs);
+            }
+        }
+
+        @Override
+        public void grant(Credit credit) {} // reports make room for tasks
+
+        @Override
+        public void close(boolean lost, Runnable then) {
+            shard().execute(() -> {
+                if (term != null && channel != null) {
+                    term.close(channel);
+                }
+                then.run();
+            });
+        }
+    }
+
+    void report(Request request, Channels channels) throws RequestFailure, FrameException {
+        TaskReportRequest header = request.header(TaskReportRequest.parser());
+        if (!(channels.get(header.getChannel()) instanceof Member member)) {
+            throw new RequestFailure(
+                    ErrorCode.UNKNOWN_CHANNEL,
+                    "this connection has no worker's channel " + header.getChannel());
+        }
+        int count = header.getReportsList().stream().mapToInt(TaskReport::getOutputsCount).sum();
+        List<ReportedOutput> outputs = new ArrayList<>();
+        for (ByteBuffer bytes : SingleRecords.split(SingleRecords.copy(request.payload()), count)) {
+            outputs.add(
+                    new ReportedOutput(
+                            bytes, checks.flawOfSingle(bytes, PipelineLimits.RECORD_BYTES)));
+        }
+        Session session = request.session();
+        long correlation = request.correlation();
+        member.shard().executeHere(() -> member.report(session, correlation, header, outputs));
+    }
+
+    // ------------------------------------------------------------------ operators
+
+    PipelineFindResponse find(PipelineFindRequest request)
+            throws RequestFailure, InterruptedException {
+        MetadataView view = fresh.fresh();
+        PipelineFindResponse.Builder response = PipelineFindResponse.newBuilder();
+        for (PipelineInfo pipeline : view.pipelines()) {
+            SchemaObject.StreamInfo input = view.stream(pipeline.streamId());
+            if (input != null
+                    && matches(request.getNamespace(), pipeline.ref().namespace())
+                    && matches(request.getName(), pipeline.ref().name())) {
+                response.addPipelines(
+                        PipelineHead.newBuilder()
+                                .setId(pipeline.id().value())
+                                .setName(pipeline.name().toString())
+                                .setRevision(pipeline.meta().revision())
+                                .setInput(input.name().toString())
+                                .setPartitions(input.spec().partitions())
+                                .addAllStages(
+                                        pipeline.spec().stages().stream()
+                                                .map(StageSpec::name)
+                                                .toList()));
+            }
+        }
+        if (response.getPipelinesCount() == 0 && !request.getName().isEmpty()) {
+            throw new RequestFailure(
+                    ErrorCode.UNKNOWN_PIPELINE,
+                    "there is no pipeline "
+                            + Names.quoted(request.getNamespace() + "/" + request.getName()));
+        }
+        return response.build();
+    }
+
+    private static boolean matches(String wanted, String found) {
+        return wanted.isEmpty() || wanted.equals(found);
+    }
+
+    void figures(Request request) throws RequestFailure, FrameException {
+        PipelineAt at = request.header(PipelineAt.parser());
+        this.<PipelineFigures>ask(
+                request, at, (operations, reply) -> operations.figures(at, reply));
+    }
+
+    void instances(Request request) throws RequestFailure, FrameException {
+        InstancesRequest header = request.header(InstancesRequest.parser());
+        this.<InstancesResponse>ask(
+                request,
+                header.getAt(),
+                (operations, reply) -> operations.instances(header, reply));
+    }
+
+    void order(Request request) throws RequestFailure, FrameException {
+        PipelineOrderRequest header = request.header(PipelineOrderRequest.parser());
+        String address = request.session().remoteAddress();
+        String who =
+                request.session().clientName()
+                        + " at "
+                        + address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        this.<PipelineOrderResponse>ask(
+                request,
+                header.getAt(),
+                (operations, reply) -> operations.order(header, who, reply));
+    }
+
+    private <T extends MessageLite> void ask(
+            Request request,
+            PipelineAt at,
+            BiConsumer<PipelineOperations, PipelineOperations.Reply<T>> question)
+            throws RequestFailure {
+        ConsumerController consumers = controller(at);
+        Session session = request.session();
+        Method method = request.method();
+        long correlation = request.correlation();
+        PipelineOperations.Reply<T> reply =
+                new PipelineOperations.Reply<>(
+                        answer -> session.respond(method, correlation, answer, List.of()),
+                        failure -> session.fail(method, correlation, failure));
+        consumers
+                .partition()
+                .shard()
+                .execute(() -> {
+                    PipelineTerm term = consumers.pipelines();
+                    if (term == null) {
+                        reply.failure().accept(notLeading(consumers));
+                    } else {
+                        question.accept(term.operations(), reply);
+                    }
+                });
+    }
+}

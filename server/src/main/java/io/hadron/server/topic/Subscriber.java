@@ -1,0 +1,100 @@
+package io.hadron.server.topic;
+
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Session;
+import io.hadron.proto.wire.TopicPush;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The channel of one subscription. A slow subscriber loses its newest messages, is told their
+ * number, and keeps its connection. Thread-safe.
+ */
+public final class Subscriber {
+    /** The bytes that may be on their way to a subscriber, or wait in its process. */
+    static final long WINDOW_BYTES = 8L << 20;
+
+    final Interest.Key key;
+
+    private final ClientChannel channel;
+    private final LongAdder droppedInAll;
+    private long credit = WINDOW_BYTES;
+    private long dropped;
+    private volatile boolean closed;
+
+    Subscriber(Interest.Key key, ClientChannel channel, LongAdder droppedInAll) {
+        this.key = key;
+        this.channel = channel;
+        this.droppedInAll = droppedInAll;
+    }
+
+    void close() {
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    Session session() {
+        return channel.session();
+    }
+
+    /** Sends as many of the batches as the subscriber has room for. */
+    synchronized void push(List<Published> batches) {
+        TopicPush.Builder header = TopicPush.newBuilder().setDropped(dropped);
+        List<Payload> payload = new ArrayList<>(batches.size());
+        boolean room = channel.session().pendingBytes() < WINDOW_BYTES;
+        long lost = 0;
+        for (Published batch : batches) {
+            room &= credit >= batch.records().remaining();
+            if (room) {
+                credit -= batch.records().remaining();
+                header.addTopics(batch.topic());
+                payload.add(new HeapPayload(batch.records()));
+            } else {
+                lost += batch.count();
+            }
+        }
+        if (!payload.isEmpty()) {
+            dropped = 0;
+            channel.session().push(channel.id(), header.build(), payload);
+        }
+        dropped += lost;
+        droppedInAll.add(lost);
+    }
+
+    /** Sends a request. Returns false if the subscriber has no room for it. */
+    synchronized boolean ask(long token, Published request) {
+        if (credit < request.records().remaining()
+                || channel.session().pendingBytes() >= WINDOW_BYTES) {
+            return false;
+        }
+        credit -= request.records().remaining();
+        channel.session()
+                .push(
+                        channel.id(),
+                        TopicPush.newBuilder().addTopics(request.topic()).setToken(token).build(),
+                        List.of(new HeapPayload(request.records())));
+        return true;
+    }
+
+    /**
+     * Takes back the bytes of handled batches. Reports lost messages, since no later message may
+     * come to do so.
+     */
+    public synchronized void grant(long bytes) {
+        credit = Math.min(WINDOW_BYTES, credit + bytes);
+        if (dropped > 0) {
+            channel.session()
+                    .push(
+                            channel.id(),
+                            TopicPush.newBuilder().setDropped(dropped).build(),
+                            List.of());
+            dropped = 0;
+        }
+    }
+}

@@ -1,0 +1,302 @@
+package io.hadron.server.topic;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Session;
+import io.hadron.core.model.NodeId;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.TopicDone;
+import io.hadron.proto.wire.TopicOpenRequest;
+import io.hadron.proto.wire.peer.TopicBatch;
+import io.hadron.proto.wire.peer.TopicInterest;
+import io.hadron.proto.wire.peer.TopicNews;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes topic messages from publishers to subscribers, on the thread that received them. A message
+ * crosses to another node once. Thread-safe.
+ */
+public final class TopicRouter {
+    /** The interval of {@link #tick}. */
+    public static final long TICK_MS = 500;
+
+    private static final Logger LOG = LoggerFactory.getLogger(TopicRouter.class);
+
+    private final TopicPeers peers;
+    private final InterestTable table;
+    private final Questions questions;
+    private final Map<NodeId, PeerFlow> flows = new ConcurrentHashMap<>();
+    private final LongAdder published = new LongAdder();
+    private final LongAdder dropped = new LongAdder();
+    private final AtomicLong droppedBetweenNodes = new AtomicLong();
+
+    public TopicRouter(TopicPeers peers) {
+        this.peers = peers;
+        this.table = new InterestTable(peers);
+        this.questions = new Questions(peers, table);
+    }
+
+    // ------------------------------------------------------------------ clients
+
+    /** Returns why the node takes no further subscription, or null. */
+    public @Nullable String refusal() {
+        return table.subscriptions() >= InterestTable.MAX_SUBSCRIPTIONS
+                ? "a node has at most " + InterestTable.MAX_SUBSCRIPTIONS + " topic subscriptions"
+                : null;
+    }
+
+    /** Opens a subscription, and answers its request when all connected nodes know it. */
+    public Subscriber subscribe(ClientChannel channel, TopicOpenRequest request) {
+        Subscriber subscriber =
+                new Subscriber(
+                        new Interest.Key(
+                                request.getPattern(), request.getQueue(), request.getResponds()),
+                        channel,
+                        dropped);
+        table.add(
+                subscriber,
+                () -> {
+                    if (!subscriber.isClosed()) {
+                        channel.session()
+                                .respond(
+                                        Method.TOPIC_OPEN,
+                                        channel.id(),
+                                        TopicDone.getDefaultInstance(),
+                                        List.of());
+                    }
+                });
+        return subscriber;
+    }
+
+    public void unsubscribe(Subscriber subscriber) {
+        subscriber.close();
+        table.remove(subscriber);
+        if (subscriber.key.responds()) {
+            questions.lost(new Interest.Member(subscriber, null));
+        }
+    }
+
+    /**
+     * @param then runs when the publisher may go on, on any thread
+     */
+    public void publish(List<Published> batches, Runnable then) {
+        Round round = new Round();
+        for (Published batch : batches) {
+            published.add(batch.count());
+            round.route(batch);
+        }
+        round.push();
+        AtomicInteger left = new AtomicInteger(round.remote.size() + 1);
+        Runnable step =
+                () -> {
+                    if (left.decrementAndGet() == 0) {
+                        then.run();
+                    }
+                };
+        round.remote.forEach((node, forNode) -> {
+            PeerFlow flow = flows.get(node);
+            if (flow == null) {
+                step.run();
+            }
+            if (flow == null || !flow.send(forNode, step)) {
+                forNode.forEach(batch ->
+                        droppedBetweenNodes.addAndGet(
+                                BatchView.of(batch.getRecords().asReadOnlyByteBuffer().slice(), 0)
+                                        .recordCount()));
+            }
+        });
+        step.run();
+    }
+
+    /** Sends a request to one responder, and answers the client's request with the reply. */
+    public void ask(Session session, long correlation, Published request, int timeoutMs) {
+        questions.ask(
+                request,
+                timeoutMs,
+                false,
+                new Questions.Asker() {
+                    @Override
+                    public void replied(ByteBuffer record) {
+                        session.respond(
+                                Method.TOPIC_ASK,
+                                correlation,
+                                TopicDone.getDefaultInstance(),
+                                List.of(new HeapPayload(record)));
+                    }
+
+                    @Override
+                    public void failed(ErrorCode code, String message) {
+                        session.fail(Method.TOPIC_ASK, correlation, Failures.of(code, message));
+                    }
+                });
+    }
+
+    public void reply(Session from, long token, ByteBuffer record, String error) {
+        questions.reply(from, token, record, error);
+    }
+
+    /** The receivers of the batches of one request. Each gets its batches in one frame. */
+    private final class Round {
+        final Map<Subscriber, List<Published>> local = new HashMap<>();
+        final Map<NodeId, List<TopicBatch>> remote = new HashMap<>();
+
+        void route(Published batch) {
+            Set<NodeId> nodes = new HashSet<>();
+            List<Interest> queues = new ArrayList<>(0);
+            for (Interest interest : table.matches(batch.topic())) {
+                if (interest.key.responds()) {
+                    continue;
+                }
+                if (interest.key.queue().isEmpty()) {
+                    interest.local.forEach(subscriber -> add(subscriber, batch));
+                    nodes.addAll(interest.remote.keySet());
+                } else {
+                    queues.add(interest);
+                }
+            }
+            for (Published part : queues.isEmpty() ? List.of(batch) : batch.each()) {
+                Map<NodeId, TopicBatch.Builder> crossing = new HashMap<>();
+                nodes.forEach(node -> crossing.put(node, wire(part).setForAll(true)));
+                for (Interest queue : queues) {
+                    Interest.Member member = Interest.draw(List.of(queue), false);
+                    if (member != null && member.local() != null) {
+                        add(member.local(), part);
+                    } else if (member != null && member.node() != null) {
+                        crossing.computeIfAbsent(member.node(), _ -> wire(part))
+                                .addQueues(queue.key.wire(0));
+                    }
+                }
+                crossing.forEach((node, wire) ->
+                        remote.computeIfAbsent(node, _ -> new ArrayList<>()).add(wire.build()));
+            }
+        }
+
+        /** Routes a batch of another node, which has chosen the queues. */
+        void route(TopicBatch wire) {
+            Published batch =
+                    new Published(
+                            wire.getTopic(), ByteBuffer.wrap(wire.getRecords().toByteArray()));
+            for (Interest interest :
+                    wire.getForAll() ? table.matches(batch.topic()) : List.<Interest>of()) {
+                if (!interest.key.responds() && interest.key.queue().isEmpty()) {
+                    interest.local.forEach(subscriber -> add(subscriber, batch));
+                }
+            }
+            for (TopicInterest named : wire.getQueuesList()) {
+                Interest queue = table.get(Interest.Key.of(named));
+                Interest.Member member = queue == null ? null : Interest.draw(List.of(queue), true);
+                if (member != null && member.local() != null) {
+                    add(member.local(), batch);
+                } else {
+                    dropped.add(batch.count());
+                }
+            }
+        }
+
+        private void add(Subscriber subscriber, Published batch) {
+            local.computeIfAbsent(subscriber, _ -> new ArrayList<>()).add(batch);
+        }
+
+        private static TopicBatch.Builder wire(Published batch) {
+            return TopicBatch.newBuilder()
+                    .setTopic(batch.topic())
+                    .setRecords(UnsafeByteOperations.unsafeWrap(batch.records()));
+        }
+
+        void push() {
+            local.forEach(Subscriber::push);
+        }
+    }
+
+    // ------------------------------------------------------------------ other nodes
+
+    /** The connection with a node has come up, perhaps anew, or has ended. */
+    public void peerChanged(NodeId node, boolean up) {
+        PeerFlow old = up ? flows.put(node, new PeerFlow(node, peers)) : flows.remove(node);
+        if (up) {
+            table.up(node);
+        } else {
+            table.down(node);
+        }
+        if (old != null) {
+            old.close();
+            questions.lost(new Interest.Member(null, node));
+        }
+    }
+
+    public void received(NodeId from, TopicNews news) {
+        switch (news.getNewsCase()) {
+            case TABLE -> table.received(from, news.getTable());
+            case TABLE_KNOWN -> table.known(from, news.getTableKnown());
+            case BATCHES -> {
+                Round round = new Round();
+                news.getBatches().getBatchesList().forEach(round::route);
+                round.push();
+                peers.send(
+                        from,
+                        TopicNews.newBuilder()
+                                .setBatchesTaken(
+                                        news.getBatches().getBatchesList().stream()
+                                                .mapToLong(batch -> batch.getRecords().size())
+                                                .sum()));
+            }
+            case BATCHES_TAKEN -> {
+                PeerFlow flow = flows.get(from);
+                if (flow != null) {
+                    flow.taken(news.getBatchesTaken());
+                }
+            }
+            case QUESTION -> questions.received(from, news.getQuestion());
+            case ANSWER -> questions.received(news.getAnswer());
+            case NEWS_NOT_SET ->
+                    LOG.debug("node {} sends news of topics that only newer versions know", from);
+        }
+    }
+
+    /**
+     * Ends requests whose time is over, and greets the other nodes after a raise of the feature
+     * level.
+     */
+    public void tick() {
+        questions.expire();
+        table.greet();
+        long lost = droppedBetweenNodes.getAndSet(0);
+        if (lost > 0) {
+            dropped.add(lost);
+            LOG.warn(
+                    "{} topic messages were dropped, because another node does not take them",
+                    lost);
+        }
+    }
+
+    // ------------------------------------------------------------------ figures
+
+    public long published() {
+        return published.sum();
+    }
+
+    public long dropped() {
+        return dropped.sum();
+    }
+
+    public int subscriptions() {
+        return table.subscriptions();
+    }
+}
