@@ -10,6 +10,7 @@ import io.hadron.cli.group.DlqCommand;
 import io.hadron.cli.group.ExplainCommand;
 import io.hadron.cli.group.GroupCommand;
 import io.hadron.cli.outbox.OutboxCommand;
+import io.hadron.cli.pipeline.PipelineCommand;
 import io.hadron.cli.schema.ApplyCommand;
 import io.hadron.cli.schema.DeleteCommand;
 import io.hadron.cli.schema.DescribeCommand;
@@ -22,6 +23,7 @@ import io.hadron.cli.tools.CompletionCommand;
 import io.hadron.cli.tools.ContextCommand;
 import io.hadron.cli.tools.DoctorCommand;
 import io.hadron.cli.tools.LauncherCommands;
+import io.hadron.cli.topic.TopicCommand;
 import io.hadron.cli.transaction.TxCommand;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +49,8 @@ final class CommandList {
                     GroupCommand.class,
                     DlqCommand.class,
                     ExplainCommand.class,
+                    PipelineCommand.class,
+                    TopicCommand.class,
                     TxCommand.class,
                     OutboxCommand.class,
                     ClusterCommand.class,

@@ -9,8 +9,12 @@ final class ForeignWords {
     private static final List<Hint> HINTS =
             List.of(
                     new Hint(
-                            "topic topics streams str kafka-topics ls list",
+                            "topics streams str kafka-topics ls list",
                             "hadron stream list, or hadron stream create NAME"),
+                    new Hint(
+                            "request req reply",
+                            "hadron topic request TOPIC VALUE, or hadron topic reply TOPIC"),
+                    new Hint("pipelines workflow workflows stage worker", "hadron pipeline list"),
                     new Hint(
                             "create add new",
                             "hadron stream create NAME, hadron sub STREAM --group NAME --create, or hadron apply FILE"),

@@ -18,11 +18,11 @@ final class HelpText {
 
     static {
         GROUPS.put("Try it", List.of("demo", "server"));
-        GROUPS.put("Records", List.of("pub", "sub", "peek", "outbox"));
+        GROUPS.put("Records", List.of("pub", "sub", "peek", "topic", "outbox"));
         GROUPS.put(
                 "Streams and groups",
                 List.of("stream", "plan", "apply", "get", "describe", "delete", "wait", "lint"));
-        GROUPS.put("Consuming", List.of("group", "dlq", "explain"));
+        GROUPS.put("Consuming", List.of("group", "dlq", "explain", "pipeline"));
         GROUPS.put(
                 "Operations", List.of("cluster", "node", "tx", "doctor", "context", "completion"));
         GROUPS.put("Development", List.of("bench", "simulate", "harness", "test", "package"));

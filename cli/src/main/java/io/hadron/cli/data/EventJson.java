@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Failures are {@link IllegalArgumentException}; their message names the mistake.
  */
-final class EventJson {
+public final class EventJson {
     static final String VALUE_TEXT = "valueText";
     static final String HEADER_ORDER = "headerOrder";
 
@@ -77,7 +77,7 @@ final class EventJson {
         this.in = in;
     }
 
-    static Event parse(String text) {
+    public static Event parse(String text) {
         // The output of sub -o json is an array with one record per line, so drop the comma.
         String line = text.endsWith("},") ? text.substring(0, text.length() - 1) : text;
         try (JsonParser in = Json.parser(line)) {

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,6 +50,12 @@ public final class PubCommand extends CliCommand {
             paramLabel = "FILE",
             description = "File with one record per line; - = standard input.")
     private @Nullable String file;
+
+    @Option(
+            names = "--type",
+            paramLabel = "TYPE",
+            description = "Publish CloudEvents of this type, which triggers of pipelines match.")
+    private @Nullable String type;
 
     @Option(names = "--create", description = "Create the stream if it does not exist.")
     private boolean create;
@@ -188,6 +195,20 @@ public final class PubCommand extends CliCommand {
             event = event.header(header.key(), header.value());
         }
         duplicates.sent(event);
+        return type == null ? event : cloudEvent(event, type);
+    }
+
+    /** Adds the attributes that the record does not have as headers. */
+    private static Event cloudEvent(Event record, String type) {
+        Event event = record;
+        for (RecordHeader attribute :
+                Event.ofType(type, new byte[0])
+                        .publishedHeaders(() -> UUID.randomUUID().toString(), "hadron-cli")) {
+            if (record.headers().stream()
+                    .noneMatch(header -> header.key().equals(attribute.key()))) {
+                event = event.header(attribute.key(), attribute.value());
+            }
+        }
         return event;
     }
 

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
             "With --nodes 3, it starts a cluster and kills the node that leads the most"
                     + " partitions; the"
                     + " others continue without it."
-        })
+        },
+        subcommands = PipelineDemoCommand.class)
 public final class DemoCommand extends CliCommand {
     private static final int SHORTEST_SECONDS = 6;
     private static final int RATE = 3_000;
@@ -102,7 +103,7 @@ public final class DemoCommand extends CliCommand {
         }
     }
 
-    private static DemoNode start(Session session, Path data, int nodes)
+    static DemoNode start(Session session, Path data, int nodes)
             throws IOException, InterruptedException {
         long begun = System.nanoTime();
         DemoNode node = DemoNode.start(data, nodes);
@@ -119,7 +120,7 @@ public final class DemoCommand extends CliCommand {
     /**
      * Returns the project's directory: the launcher's, else the current directory or one above it.
      */
-    private static Path home() {
+    static Path home() {
         String told = System.getProperty("hadron.home");
         Path here = Path.of(told == null ? "" : told).toAbsolutePath();
         for (Path dir = here; dir != null; dir = dir.getParent()) {

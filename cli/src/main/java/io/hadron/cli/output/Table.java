@@ -40,7 +40,7 @@ public final class Table {
     }
 
     /** Replaces control characters, since data from others must not control the user's terminal. */
-    static String oneLine(String text) {
+    public static String oneLine(String text) {
         StringBuilder out = null;
         for (int i = 0; i < text.length(); i++) {
             if (Character.isISOControl(text.charAt(i))) {

@@ -7,6 +7,7 @@ import io.hadron.cli.group.GroupJson;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
+import io.hadron.cli.pipeline.PipelineJson;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
@@ -59,6 +60,13 @@ public final class DescribeCommand extends CliCommand {
             node.set(
                     "status",
                     GroupJson.of(session.admin().group(ref.namespace() + "/" + ref.name())));
+        } else if (ref.kind().equals("Pipeline")) {
+            node.set(
+                    "status",
+                    PipelineJson.of(
+                            session.admin()
+                                    .pipelines()
+                                    .describe(ref.namespace() + "/" + ref.name())));
         } else {
             node.set("status", status(description));
         }
@@ -112,6 +120,8 @@ public final class DescribeCommand extends CliCommand {
         JsonNode status = node.path("status");
         if (node.path("kind").asText().equals("Group")) {
             out.append('\n').append(GroupJson.text(status));
+        } else if (node.path("kind").asText().equals("Pipeline")) {
+            out.append('\n').append(PipelineJson.text(status));
         } else if (status.path("partitions").isArray()) {
             List<JsonNode> rows = new ArrayList<>();
             status.path("partitions").forEach(rows::add);
@@ -145,12 +155,26 @@ public final class DescribeCommand extends CliCommand {
                 .forEach(field -> {
                     if (field.getValue().isObject()) {
                         fields(out, field.getValue(), prefix + field.getKey() + ".");
+                    } else if (field.getValue().path(0).isObject()) {
+                        field.getValue()
+                                .forEach(item ->
+                                        fields(
+                                                out,
+                                                ((ObjectNode) item.deepCopy()).without("name"),
+                                                prefix
+                                                        + field.getKey()
+                                                        + "."
+                                                        + item.path("name").asText()
+                                                        + "."));
                     } else {
                         out.append("  ")
                                 .append(prefix)
                                 .append(field.getKey())
                                 .append(": ")
-                                .append(field.getValue().asText())
+                                .append(
+                                        field.getValue().isArray()
+                                                ? Json.compact(field.getValue())
+                                                : field.getValue().asText())
                                 .append('\n');
                     }
                 });

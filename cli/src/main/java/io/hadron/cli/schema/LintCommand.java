@@ -51,7 +51,7 @@ public final class LintCommand extends CliCommand {
     }
 
     private static int show(Session session, DdlResult result) {
-        List<Problem> problems = result.problems().stream().map(LintCommand::problem).toList();
+        List<Problem> problems = result.lint().stream().map(LintCommand::problem).toList();
         ObjectNode node = Json.object();
         node.put("documents", result.documents().size());
         node.set("problems", ChangePrinter.problems(problems));

@@ -45,6 +45,16 @@ final class ObjectJson {
                             + (spec.has("deadLetter")
                                     ? ", dead letters to " + spec.path("deadLetter").asText()
                                     : "");
+            case "Pipeline" ->
+                    "on "
+                            + spec.path("input").asText()
+                            + ", stages "
+                            + String.join(
+                                    ", ",
+                                    spec.path("stages")
+                                            .valueStream()
+                                            .map(stage -> stage.path("name").asText())
+                                            .toList());
             default -> "";
         };
     }

@@ -15,7 +15,7 @@ import java.util.Map;
  * shop/orders}.
  */
 final class ObjectNames {
-    static final List<String> KINDS = List.of("Namespace", "Stream", "Group");
+    static final List<String> KINDS = List.of("Namespace", "Stream", "Group", "Pipeline");
 
     private static final Map<String, String> KNOWN = new LinkedHashMap<>();
 

@@ -1,15 +1,17 @@
 package io.hadron.cli.schema;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Json;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the simple YAML that nodes send: nested mappings, indented by two spaces per level, with
- * text and whole numbers. Saves the command line a YAML library.
+ * Parses the simple YAML that nodes send: nested mappings and lists, indented by two spaces per
+ * level, with text and whole numbers. Saves the command line a YAML library.
  */
 final class RenderedYaml {
     private static final Pattern LINE =
@@ -20,29 +22,46 @@ final class RenderedYaml {
 
     /** Parses a document. Ignores lines of any other form. */
     static ObjectNode read(String yaml) {
-        ObjectNode root = Json.object();
-        Deque<ObjectNode> levels = new ArrayDeque<>();
-        levels.push(root);
-        for (String line : yaml.split("\n", -1)) {
-            Matcher matcher = LINE.matcher(line);
+        return mapping(new ArrayDeque<>(List.of(yaml.split("\n", -1))), 0);
+    }
+
+    private static ObjectNode mapping(Deque<String> lines, int indent) {
+        ObjectNode fields = Json.object();
+        while (isWithin(lines, indent)) {
+            Matcher matcher = LINE.matcher(lines.remove());
             if (!matcher.matches()) {
                 continue;
-            }
-            int level = matcher.group(1).length() / 2;
-            while (levels.size() > level + 1) {
-                levels.pop();
             }
             String name = text(matcher.group(2));
             String value = matcher.group(3);
             if (value == null || value.isEmpty()) {
-                levels.push(levels.element().putObject(name));
+                boolean list = !lines.isEmpty() && lines.element().startsWith("- ", indent + 2);
+                fields.set(name, list ? list(lines, indent + 2) : mapping(lines, indent + 2));
             } else if (NUMBER.matcher(value).matches()) {
-                levels.element().put(name, Long.parseLong(value));
+                fields.put(name, Long.parseLong(value));
             } else {
-                levels.element().put(name, text(value));
+                fields.put(name, text(value));
             }
         }
-        return root;
+        return fields;
+    }
+
+    private static ArrayNode list(Deque<String> lines, int indent) {
+        ArrayNode items = Json.array();
+        while (isWithin(lines, indent) && lines.element().startsWith("- ", indent)) {
+            String item = lines.remove().substring(indent + 2);
+            if (item.startsWith("\"") || !item.contains(":")) {
+                items.add(text(item));
+            } else {
+                lines.push(" ".repeat(indent + 2) + item);
+                items.add(mapping(lines, indent + 2));
+            }
+        }
+        return items;
+    }
+
+    private static boolean isWithin(Deque<String> lines, int indent) {
+        return !lines.isEmpty() && lines.element().startsWith(" ".repeat(indent));
     }
 
     private static String text(String scalar) {

@@ -132,6 +132,16 @@ public final class WaitCommand extends CliCommand {
         return switch (ref.kind()) {
             case "Stream" -> missingPartitions(session, ref);
             case "Group" -> missingControllers(session, ref.namespace() + "/" + ref.name());
+            case "Pipeline" ->
+                    session
+                            .admin()
+                            .pipelines()
+                            .describe(ref.namespace() + "/" + ref.name())
+                            .unanswered()
+                            .values()
+                            .stream()
+                            .findFirst()
+                            .orElse("");
             default -> "";
         };
     }

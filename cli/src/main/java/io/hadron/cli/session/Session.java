@@ -127,6 +127,11 @@ public final class Session implements AutoCloseable {
         return named("Group", argument);
     }
 
+    /** Returns the full name of a pipeline, given like a stream. */
+    public String pipeline(String argument) {
+        return named("Pipeline", argument);
+    }
+
     private String named(String kind, String argument) {
         ObjectRef ref = ref(kind, argument);
         subjects.add(ref);

@@ -1,0 +1,92 @@
+package io.hadron.cli.pipeline;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.Column;
+import io.hadron.cli.output.Json;
+import io.hadron.cli.output.Table;
+import io.hadron.client.admin.InstanceInfo;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Converts instances to JSON. */
+final class InstanceJson {
+    static final Table TABLE =
+            new Table(
+                    Column.text("INSTANCE", "id"),
+                    Column.text("STATE", "state"),
+                    Column.text("AT", "at"),
+                    Column.text("KEY", "key"),
+                    Column.text("TYPE", "type"),
+                    Column.millis("AGE", "ageMs"),
+                    Column.text("LAST FAILURE", "reason"));
+
+    private InstanceJson() {}
+
+    static ObjectNode row(String pipeline, InstanceInfo info) {
+        String reason =
+                info.timeline().stream()
+                        .filter(step ->
+                                !step.text().isEmpty() && !step.kind().equals("DEAD_LETTERED"))
+                        .reduce((_, last) -> last)
+                        .map(InstanceInfo.Step::text)
+                        .orElse("");
+        return Json.object()
+                .put("pipeline", pipeline)
+                .put("id", info.id())
+                .put("run", info.run())
+                .put("state", info.state())
+                .put("at", String.join(",", Timeline.at(info)))
+                .put("revision", info.revision())
+                .put("key", info.event().key())
+                .put("type", info.event().type())
+                .put("eventId", info.event().id())
+                .put("started", text(info.started()))
+                .put("ended", text(info.ended()))
+                .put("ageMs", Duration.between(info.started(), info.now()).toMillis())
+                .put("reason", reason)
+                .put("behind", info.behind())
+                .put("delayedUntil", text(info.delayedUntil()));
+    }
+
+    static ObjectNode whole(String pipeline, InstanceInfo info) {
+        ObjectNode node = row(pipeline, info);
+        ArrayNode stages = node.putArray("stages");
+        for (InstanceInfo.Stage stage : info.stages()) {
+            ObjectNode row =
+                    stages.addObject()
+                            .put("name", stage.name())
+                            .put("state", stage.state())
+                            .put("attempts", stage.attempts())
+                            .put("at", text(stage.at()))
+                            .put("worker", stage.worker());
+            stage.waitsFor().forEach(row.putArray("waitsFor")::add);
+            ArrayNode outputs = row.putArray("outputs");
+            stage.outputs()
+                    .forEach(output ->
+                            outputs.addObject()
+                                    .put("name", output.name())
+                                    .put("stream", output.stream())
+                                    .put("partition", output.partition())
+                                    .put("offset", output.offset())
+                                    .put("placed", output.placed()));
+        }
+        ArrayNode timeline = node.putArray("timeline");
+        info.timeline()
+                .forEach(step ->
+                        timeline.addObject()
+                                .put("at", text(step.at()))
+                                .put("kind", step.kind())
+                                .put("stage", step.stage())
+                                .put("attempt", step.attempt())
+                                .put("tookMs", step.took().toMillis())
+                                .put("who", step.who())
+                                .put("text", step.text()));
+        return node;
+    }
+
+    private static @Nullable String text(@Nullable Instant time) {
+        return time == null ? null : time.toString();
+    }
+}

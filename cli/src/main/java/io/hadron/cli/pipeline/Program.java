@@ -1,0 +1,144 @@
+package io.hadron.cli.pipeline;
+
+import io.hadron.cli.data.LineReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running shell command. Its streams are read and written by threads of their own, so that no
+ * wait for it is without a limit.
+ */
+public final class Program implements AutoCloseable {
+    private static final int MAX_LINE_BYTES = 32 << 20;
+    private static final long LAST_WORDS_MS = 500;
+
+    private final Process process;
+    private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(16);
+    private final ExecutorService input =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().daemon().name("program-in").factory());
+    private final Thread output;
+    private final Thread errors;
+    private volatile String lastError = "";
+
+    /**
+     * @param say receives the lines of the program's standard error
+     */
+    public Program(String command, Consumer<String> say) throws IOException {
+        process = new ProcessBuilder("/bin/sh", "-c", command).start();
+        output = Thread.ofPlatform().daemon().name("program-out").start(this::readOutput);
+        errors = Thread.ofPlatform().daemon().name("program-err").start(() -> readErrors(say));
+    }
+
+    private void readOutput() {
+        try {
+            try (LineReader reader = new LineReader(process.getInputStream(), MAX_LINE_BYTES)) {
+                for (byte[] line = reader.next(); line != null; line = reader.next()) {
+                    lines.put(
+                            Optional.of(
+                                    StandardCharsets.UTF_8
+                                            .newDecoder()
+                                            .decode(ByteBuffer.wrap(line))
+                                            .toString()));
+                }
+            } catch (IOException e) {
+                lastError =
+                        e instanceof CharacterCodingException
+                                ? "its output is not UTF-8"
+                                : "its output cannot be read: " + e.getMessage();
+                kill();
+            }
+            lines.put(Optional.empty());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the program was closed
+        }
+    }
+
+    private void readErrors(Consumer<String> say) {
+        try (LineReader reader = new LineReader(process.getErrorStream(), MAX_LINE_BYTES)) {
+            for (byte[] line = reader.next(); line != null; line = reader.next()) {
+                String text = new String(line, StandardCharsets.UTF_8);
+                say.accept(text);
+                lastError = text.isBlank() ? lastError : text.strip();
+            }
+        } catch (IOException e) {
+            kill();
+        }
+    }
+
+    /** Writes to the program in the background. With {@code last}, its input ends afterwards. */
+    public void write(byte[] bytes, boolean last) {
+        lastError = lines.isEmpty() && !last ? "" : lastError;
+        input.execute(() -> {
+            try {
+                process.getOutputStream().write(bytes);
+                process.getOutputStream().flush();
+                if (last) {
+                    process.getOutputStream().close();
+                }
+            } catch (IOException e) {
+                // A program need not read its input. Its output and exit code tell the result.
+                return;
+            }
+        });
+    }
+
+    /** Returns the next line, or null at the end of the output. */
+    public @Nullable String next(long deadlineNanos) throws InterruptedException, TimeoutException {
+        Optional<String> line = lines.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        if (line == null) {
+            throw new TimeoutException();
+        }
+        return line.orElse(null);
+    }
+
+    /** Tells whether the program runs and has printed nothing that nobody asked for. */
+    boolean isIdle() {
+        lines.removeIf(line -> line.isPresent() && line.get().isBlank());
+        return process.isAlive() && lines.isEmpty();
+    }
+
+    /**
+     * Waits for the end of the program. Returns null for the exit code 0, else a description of the
+     * failure.
+     */
+    public @Nullable String failure(long deadlineNanos)
+            throws InterruptedException, TimeoutException {
+        if (!process.waitFor(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            throw new TimeoutException();
+        }
+        errors.join(LAST_WORDS_MS);
+        return process.exitValue() == 0
+                ? null
+                : "exit code "
+                        + process.exitValue()
+                        + (lastError.isEmpty() ? "" : ": " + lastError);
+    }
+
+    void kill() {
+        List<ProcessHandle> children =
+                process.isAlive() ? process.descendants().toList() : List.of();
+        process.toHandle().destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Kills the program and its children, if they still run. */
+    @Override
+    public void close() {
+        kill();
+        output.interrupt();
+        input.shutdownNow();
+    }
+}

@@ -1,0 +1,137 @@
+package io.hadron.cli.pipeline;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.data.EventJson;
+import io.hadron.cli.data.RecordJson;
+import io.hadron.cli.output.Json;
+import io.hadron.client.Event;
+import io.hadron.client.StageOutcome;
+import io.hadron.client.StageTask;
+import io.hadron.core.model.DurationText;
+import io.hadron.core.model.Names;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lines of JSON that a stage's program reads and prints. Failures are {@link
+ * IllegalArgumentException}; their message names the mistake.
+ */
+final class TaskLines {
+    private static final List<String> RESULTS =
+            List.of("outputs", "notices", "retryAfter", "reject", "reason", "extend");
+    private static final int SHOWN = 80;
+
+    private final RecordJson records;
+
+    /** A line of the program: either more time, or its result. */
+    record Answer(@Nullable Duration extension, @Nullable StageOutcome outcome) {}
+
+    TaskLines(boolean jsonValues) {
+        this.records = new RecordJson(jsonValues);
+    }
+
+    String task(StageTask task) {
+        ObjectNode node =
+                Json.object()
+                        .put("pipeline", task.pipeline())
+                        .put("stage", task.stage())
+                        .put("instance", task.instance())
+                        .put("attempt", task.attempt())
+                        .put("idempotencyKey", task.idempotencyKey());
+        node.set("root", records.of(task.root()));
+        ObjectNode inputs = node.putObject("inputs");
+        task.inputs().forEach((name, input) -> inputs.set(name, records.of(input)));
+        return Json.compact(node);
+    }
+
+    static Answer answer(String line) {
+        JsonNode node = parse(line.startsWith("\uFEFF") ? line.substring(1) : line);
+        node.fieldNames()
+                .forEachRemaining(name -> {
+                    if (!RESULTS.contains(name)) {
+                        throw new IllegalArgumentException(
+                                "unknown field "
+                                        + name
+                                        + "; known are "
+                                        + String.join(", ", RESULTS));
+                    }
+                });
+        if (Stream.of("outputs", "retryAfter", "reject", "extend").filter(node::has).count() > 1) {
+            throw new IllegalArgumentException(
+                    "a line has only one of outputs, retryAfter, reject and extend");
+        }
+        if (node.has("extend")) {
+            return new Answer(DurationText.parse(node.path("extend").asText()), null);
+        }
+        if (node.has("retryAfter")) {
+            return new Answer(
+                    null,
+                    new StageOutcome.RetryLater(
+                            DurationText.parse(node.path("retryAfter").asText()),
+                            node.path("reason").asText("the program asked for a retry")));
+        }
+        return new Answer(
+                null,
+                node.has("reject")
+                        ? StageOutcome.reject(node.path("reject").asText())
+                        : done(node));
+    }
+
+    private static JsonNode parse(String line) {
+        String problem =
+                "the program printed "
+                        + Names.quoted(line.substring(0, Math.min(line.length(), SHOWN)))
+                        + ", which is not a JSON object on one line; other text belongs on standard error";
+        try {
+            JsonNode node = Json.parse(line);
+            if (!node.isObject()) {
+                throw new IllegalArgumentException(problem);
+            }
+            return node;
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(problem, e);
+        }
+    }
+
+    private static StageOutcome done(JsonNode node) {
+        if ((node.hasNonNull("outputs") && !node.path("outputs").isObject())
+                || (node.hasNonNull("notices") && !node.path("notices").isArray())) {
+            throw new IllegalArgumentException(
+                    "outputs is an object of names and records, and notices is an array");
+        }
+        StageOutcome.Done done = StageOutcome.done();
+        for (Map.Entry<String, JsonNode> output : node.path("outputs").properties()) {
+            done =
+                    done.output(
+                            output.getKey(),
+                            event("the output " + output.getKey(), output.getValue()));
+        }
+        for (JsonNode notice : node.path("notices")) {
+            if (!notice.path("topic").isTextual()) {
+                throw new IllegalArgumentException("a notice is a record with the field topic");
+            }
+            done =
+                    done.notice(
+                            notice.path("topic").asText(),
+                            event("a notice", ((ObjectNode) notice.deepCopy()).without("topic")));
+        }
+        return done;
+    }
+
+    private static Event event(String what, JsonNode record) {
+        if (!record.isObject()) {
+            throw new IllegalArgumentException(
+                    what + " must be a record, such as {\"value\": \"text\"}");
+        }
+        try {
+            return EventJson.parse(Json.compact(record));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(what + ": " + e.getMessage(), e);
+        }
+    }
+}

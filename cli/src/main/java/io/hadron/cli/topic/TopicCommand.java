@@ -1,0 +1,366 @@
+package io.hadron.cli.topic;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.data.LineReader;
+import io.hadron.cli.data.RecordJson;
+import io.hadron.cli.data.TextStream;
+import io.hadron.cli.output.Column;
+import io.hadron.cli.output.Json;
+import io.hadron.cli.output.RowStream;
+import io.hadron.cli.output.Table;
+import io.hadron.cli.pipeline.Program;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Session;
+import io.hadron.cli.session.StopSignal;
+import io.hadron.client.Event;
+import io.hadron.client.Subscription;
+import io.hadron.client.TopicHandler;
+import io.hadron.client.TopicMessage;
+import io.hadron.client.Topics;
+import io.hadron.proto.TopicNames;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hadron topic}. */
+@Command(
+        name = "topic",
+        description = {
+            "Send and get messages that are delivered at most once and never stored.",
+            "For stored records, which Kafka calls topics, see hadron stream."
+        },
+        subcommands = {
+            TopicCommand.Pub.class,
+            TopicCommand.Sub.class,
+            TopicCommand.Request.class,
+            TopicCommand.Reply.class
+        })
+public final class TopicCommand {
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private TopicCommand() {}
+
+    /** The options that describe a message. */
+    static final class Content {
+        @Option(names = "--key", paramLabel = "KEY", description = "The key.")
+        private @Nullable String key;
+
+        @Option(
+                names = {"-H", "--header"},
+                paramLabel = "NAME=VALUE",
+                description = "A header. May be repeated.")
+        private Map<String, String> headers = new LinkedHashMap<>();
+
+        @Option(
+                names = "--type",
+                paramLabel = "TYPE",
+                description = "Send a CloudEvent of this type.")
+        private @Nullable String type;
+
+        Event event(byte @Nullable [] value) {
+            Event event =
+                    type == null
+                            ? Event.record((byte[]) null, value)
+                            : Event.ofType(type, Objects.requireNonNullElse(value, new byte[0]));
+            for (Map.Entry<String, String> header : headers.entrySet()) {
+                event = event.header(header.getKey(), header.getValue());
+            }
+            return key == null ? event : event.key(key);
+        }
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static ObjectNode json(TopicMessage message, boolean jsonValues) {
+        ObjectNode node = Json.object().put("topic", message.topic());
+        node.setAll(
+                new RecordJson(jsonValues)
+                        .of(message)
+                        .remove(List.of("stream", "partition", "offset", "term", "attempt")));
+        return node.put("dropped", message.dropped());
+    }
+
+    private static String value(ObjectNode node) {
+        return node.path("value").isValueNode() && !node.path("value").isPojo()
+                ? node.path("value").asText("")
+                : Json.compact(node.path("value"));
+    }
+
+    /**
+     * Waits until the count is reached, the user stops the command, or nothing has come for the
+     * time of --timeout.
+     */
+    private static int follow(
+            Session session,
+            StopSignal stop,
+            Subscription subscription,
+            AtomicLong seen,
+            long count) {
+        long last = 0;
+        long sinceNanos = System.nanoTime();
+        try {
+            while (seen.get() < count && !subscription.await(POLL)) {
+                if (seen.get() != last) {
+                    last = seen.get();
+                    sinceNanos = System.nanoTime();
+                } else if (session.options().timeout() != null
+                        && System.nanoTime() - sinceNanos > session.timeout().toNanos()) {
+                    if (count == Long.MAX_VALUE) {
+                        break;
+                    }
+                    throw new CommandFailure(
+                            ExitCode.UNAVAILABLE,
+                            "only " + last + " of " + count + " messages came in time",
+                            "topics keep nothing: subscribe before the messages are published");
+                }
+            }
+        } catch (InterruptedException e) {
+            if (!stop.stopped()) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(name = "pub", description = "Publish a message, or each line of standard input.")
+    static final class Pub extends CliCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "TOPIC",
+                description = "Words with dots between them.")
+        private String topic = "";
+
+        @Parameters(
+                index = "1..*",
+                arity = "0..*",
+                paramLabel = "VALUE",
+                description = "One message each.")
+        private List<String> values = new ArrayList<>();
+
+        @Mixin private Content content = new Content();
+
+        @Override
+        protected int run(Session session) throws IOException {
+            Topics topics = session.client().topics();
+            long count = values.size();
+            values.forEach(value -> topics.publish(topic, content.event(utf8(value))));
+            if (values.isEmpty()) {
+                try (LineReader lines =
+                        new LineReader(
+                                new TextStream(session.env().in()), TopicNames.MAX_BATCH_BYTES)) {
+                    for (byte[] line = lines.next(); line != null; line = lines.next()) {
+                        if (line.length > 0) {
+                            topics.publish(topic, content.event(line));
+                            count++;
+                        }
+                    }
+                } catch (LineReader.TooLongException e) {
+                    throw CommandFailure.failed(
+                            String.valueOf(e.getMessage()),
+                            "a topic message has at most 512 KiB; "
+                                    + count
+                                    + " were published before it");
+                }
+            }
+            topics.flush();
+            session.say(
+                    "Published "
+                            + Column.count(count)
+                            + (count == 1 ? " message" : " messages")
+                            + " to "
+                            + topic
+                            + ".");
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(name = "sub", description = "Print the messages of the topics that match.")
+    static final class Sub extends CliCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "PATTERN",
+                description = "A topic; * stands for one word, > for the rest.")
+        private String pattern = "";
+
+        @Option(
+                names = "--queue",
+                paramLabel = "NAME",
+                description = "Share the messages with the others of this queue.")
+        private @Nullable String queue;
+
+        @Option(names = "--count", paramLabel = "N", description = "End after this many messages.")
+        private long count = Long.MAX_VALUE;
+
+        @Option(names = "--values", description = "Print only the values, one per line.")
+        private boolean values;
+
+        @Option(names = "--json-values", description = "Embed JSON values instead of quoting them.")
+        private boolean jsonValues;
+
+        @Override
+        protected int run(Session session) {
+            AtomicLong seen = new AtomicLong();
+            AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+            Topics topics = session.client().topics();
+            int code;
+            try (StopSignal stop = new StopSignal();
+                    RowStream rows =
+                            session.output().stream(
+                                    node -> node.path("topic").asText() + "  " + value(node))) {
+                TopicHandler print =
+                        message -> {
+                            try {
+                                if (seen.get() < count) {
+                                    print(rows, message);
+                                    seen.incrementAndGet();
+                                }
+                            } catch (RuntimeException e) { // the output is closed
+                                failure.set(e);
+                                seen.set(count);
+                            }
+                        };
+                try (Subscription subscription =
+                        queue == null
+                                ? topics.subscribe(pattern, print)
+                                : topics.subscribe(pattern, queue, print)) {
+                    session.say("Listening on " + pattern + ". Ctrl-C ends.");
+                    code = follow(session, stop, subscription, seen, count);
+                }
+            }
+            RuntimeException failed = failure.get();
+            if (failed != null) {
+                throw failed;
+            }
+            return code;
+        }
+
+        private void print(RowStream rows, TopicMessage message) {
+            if (values) {
+                rows.write(
+                        List.of(
+                                Objects.requireNonNullElse(message.value(), new byte[0]),
+                                utf8("\n")));
+            } else {
+                rows.write(json(message, jsonValues));
+            }
+            rows.flush();
+        }
+    }
+
+    @Command(name = "request", description = "Send a request, and print its reply.")
+    static final class Request extends CliCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "TOPIC",
+                description = "Words with dots between them.")
+        private String topic = "";
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The request.")
+        private String value = "";
+
+        @Mixin private Content content = new Content();
+
+        @Override
+        protected int run(Session session) {
+            TopicMessage reply =
+                    session.client().topics().request(topic, content.event(utf8(value)));
+            session.output().object(json(reply, false), node -> Table.oneLine(value(node)) + "\n");
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "reply",
+            description =
+                    "Answer requests: with a value, the output of a command, or the request itself.")
+    static final class Reply extends CliCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "PATTERN",
+                description = "A topic; * stands for one word, > for the rest.")
+        private String pattern = "";
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The reply.")
+        private @Nullable String value;
+
+        @Option(
+                names = "--exec",
+                paramLabel = "COMMAND",
+                description = "Shell command that reads the request and prints the reply.")
+        private @Nullable String command;
+
+        @Option(names = "--count", paramLabel = "N", description = "End after this many requests.")
+        private long count = Long.MAX_VALUE;
+
+        @Mixin private Content content = new Content();
+
+        @Override
+        protected int run(Session session) {
+            if (value != null && command != null) {
+                throw CommandFailure.usage(
+                        "a VALUE and --exec exclude each other", "use one of them");
+            }
+            AtomicLong seen = new AtomicLong();
+            try (StopSignal stop = new StopSignal();
+                    Subscription subscription =
+                            session.client()
+                                    .topics()
+                                    .respond(
+                                            pattern,
+                                            request -> {
+                                                seen.incrementAndGet();
+                                                return content.event(
+                                                        command != null
+                                                                ? execute(session, command, request)
+                                                                : value != null
+                                                                        ? utf8(value)
+                                                                        : request.value());
+                                            })) {
+                session.say("Answering requests on " + pattern + ". Ctrl-C ends.");
+                return follow(session, stop, subscription, seen, count);
+            }
+        }
+
+        private static byte[] execute(Session session, String command, TopicMessage request)
+                throws IOException, InterruptedException {
+            long deadline = System.nanoTime() + session.timeout().toNanos();
+            try (Program program = new Program(command, session::say)) {
+                program.write(Objects.requireNonNullElse(request.value(), new byte[0]), true);
+                StringJoiner reply = new StringJoiner("\n");
+                for (String line = program.next(deadline);
+                        line != null;
+                        line = program.next(deadline)) {
+                    if (reply.add(line).length() > TopicNames.MAX_BATCH_BYTES) {
+                        throw new IOException("the command printed more than 512 KiB");
+                    }
+                }
+                String failure = program.failure(deadline);
+                if (failure != null) {
+                    throw new IOException(failure);
+                }
+                return utf8(reply.toString());
+            } catch (TimeoutException e) {
+                throw new IOException(
+                        "the command was killed after " + session.timeout().toSeconds() + " s", e);
+            }
+        }
+    }
+}
