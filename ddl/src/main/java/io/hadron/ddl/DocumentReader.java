@@ -111,7 +111,8 @@ final class DocumentReader {
         spec.finish();
         fields.finish();
         if (problems.count() == before && object.isPresent()) {
-            documents.add(object.get());
+            // The places of nested fields are known only now.
+            documents.add(object.get().withOrigin(new Origin(fields.place(), places)));
         } else {
             ref.ifPresent(broken::add);
         }

@@ -218,7 +218,7 @@ class DdlParserTest {
 
     @Test
     void whatIsKnownButNotThereYetIsSaidSo() {
-        assertThat(codes("kind: Pipeline\nmetadata: {name: a}\nspec: {input: x}"))
+        assertThat(codes("kind: User\nmetadata: {name: a}"))
                 .containsExactly(ProblemCode.NOT_AVAILABLE_YET);
     }
 
