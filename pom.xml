@@ -27,6 +27,7 @@
     <module>client-java</module>
     <module>spring-boot-starter</module>
     <module>outbox</module>
+    <module>testkit</module>
     <module>cli</module>
     <module>simulation</module>
     <module>bench</module>
@@ -53,6 +54,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
+    <cloudevents.version>4.0.1</cloudevents.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.12.1</lz4.version>
     <mariadb.version>3.5.11</mariadb.version>

@@ -69,6 +69,11 @@ final class Walls {
                                     "server",
                                     List.of("control", "core", "ddl", "proto", "raft", "storage")),
                             Map.entry("client", List.of("proto")),
+                            Map.entry(
+                                    "testkit",
+                                    List.of(
+                                            "client", "control", "core", "proto", "raft", "server",
+                                            "storage")),
                             Map.entry("spring", List.of("client", "proto")),
                             // The server is on the command line's class path at run time only.
                             Map.entry("cli", List.of("client", "core", "ddl", "outbox", "proto")),

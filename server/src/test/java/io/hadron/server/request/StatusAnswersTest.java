@@ -101,7 +101,8 @@ class StatusAnswersTest {
                                 },
                                 () -> null),
                         SIGHT,
-                        new TopicRouter(new TopicPeers(ONE, MetadataState::empty, (_, _) -> {}))));
+                        new TopicRouter(
+                                new TopicPeers(ONE, MetadataState::genesis, (_, _) -> {}))));
     }
 
     @Test

@@ -1,0 +1,232 @@
+package io.hadron.testkit;
+
+import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.courier.BatchCourier;
+import io.hadron.control.log.ArrivalRoom;
+import io.hadron.control.log.LogHost;
+import io.hadron.control.log.LogReader;
+import io.hadron.control.log.LogSizes;
+import io.hadron.control.node.GroupDefinitions;
+import io.hadron.control.node.NodeGroups;
+import io.hadron.control.node.Partitions;
+import io.hadron.control.node.ReplicaDirector;
+import io.hadron.control.node.TransactionRoutes;
+import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.stream.StreamClock;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.placement.Rebalancer;
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeProfile;
+import io.hadron.core.model.ObjectId;
+import io.hadron.server.cluster.ClusterSight;
+import io.hadron.server.cluster.ControllerMembership;
+import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.ConnectionLimit;
+import io.hadron.server.network.NetworkEvents;
+import io.hadron.server.network.NetworkServer;
+import io.hadron.server.network.NodeGreeting;
+import io.hadron.server.network.PooledBuffers;
+import io.hadron.server.peer.PeerGate;
+import io.hadron.server.peer.PeerVersions;
+import io.hadron.server.request.Requests;
+import io.hadron.server.request.ServingWatch;
+import io.hadron.server.topic.TopicPeers;
+import io.hadron.server.topic.TopicRouter;
+import io.hadron.storage.OpenRequest;
+import io.hadron.storage.StorageConfig;
+import io.hadron.storage.StoreObserver;
+import io.hadron.storage.StoreOpening;
+import io.hadron.storage.memory.MemoryDisk;
+import io.hadron.storage.memory.MemoryStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The parts of a node that a local broker needs: the real drivers and request handlers, on a store
+ * in memory and a loopback port.
+ */
+final class LocalNode implements AutoCloseable {
+    private static final String VERSION = "local";
+    private static final long MEMORY_BYTES = 16L << 20;
+    private static final NodeId SELF = LocalController.SELF;
+
+    private final ServerConfig config =
+            ConfigLoader.fromEnvironment(
+                    Map.of("HADRON_LISTEN_PORT", "0", "HADRON_NETWORK_IO_THREADS", "1"));
+    private final UUID cluster = UUID.randomUUID();
+    private final UUID storeId = UUID.randomUUID();
+    private final LocalController controller = new LocalController();
+    private final Partitions partitions = new Partitions();
+    private final PooledBuffers buffers = new PooledBuffers(1);
+    private final MemoryStore store = openStore();
+    private final VirtualShard shard = new VirtualShard(store, MEMORY_BYTES);
+    private final NetworkServer network;
+
+    LocalNode() throws IOException {
+        ReplicaDirector director = director();
+        ServingWatch watch = new ServingWatch(controller::current);
+        controller.listen((state, events) -> {
+            director.onEvents(state, events);
+            watch.changed();
+        });
+        network =
+                NetworkServer.start(
+                        config,
+                        new NodeGreeting(cluster.toString(), SELF.toString(), VERSION),
+                        Requests.handler(
+                                config,
+                                node(),
+                                controller::current,
+                                partitions,
+                                watch,
+                                TrafficObserver.NONE),
+                        new NetworkEvents() {},
+                        buffers,
+                        ConnectionLimit.of(config.limits()));
+        shard.start();
+        director.expect(1);
+        long now = shard.now().toEpochMilli();
+        var _ = controller.apply(new MetadataCommand.RaiseLevel(null, FeatureLevel.NEWEST, now));
+        NodeProfile profile =
+                new NodeProfile(address(), "", "", new TreeMap<>(), PeerVersions.of(VERSION));
+        MetadataOutcome started =
+                controller.apply(
+                        new MetadataCommand.NodeStarted(
+                                cluster,
+                                SELF,
+                                profile,
+                                storeId,
+                                1,
+                                store.identity().incarnation(),
+                                true,
+                                now));
+        Invariant.check(
+                started instanceof MetadataOutcome.NodeAccepted,
+                "the local node was not accepted: %s",
+                started);
+    }
+
+    private MemoryStore openStore() {
+        StoreOpening opening =
+                MemoryStore.open(
+                        new MemoryDisk(),
+                        StorageConfig.at(Path.of("memory")),
+                        OpenRequest.create(cluster, SELF.value()),
+                        storeId,
+                        fault -> {
+                            throw new IllegalStateException(
+                                    "the store in memory has failed", fault.cause());
+                        },
+                        new StoreObserver() {});
+        return (MemoryStore) ((StoreOpening.Opened) opening).store();
+    }
+
+    private ReplicaDirector director() {
+        PeerGate peers = new PeerGate();
+        BatchCourier courier = new BatchCourier(peers, 1, shard::nanoTime);
+        LogHost host =
+                LogHost.of(
+                        SELF,
+                        shard::now,
+                        () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE),
+                        LogSizes.ofHeap(Runtime.getRuntime().maxMemory()));
+        return NodeGroups.direct(
+                new NodeGroups.Controller(
+                        controller::current,
+                        controller::submit,
+                        (delayMs, action) -> shard.execute(() -> shard.schedule(delayMs, action))),
+                new NodeGroups.Logs(
+                        host,
+                        new LogReader(store, buffers, shard, TrafficObserver.NONE),
+                        peers,
+                        shard::execute,
+                        new ArrivalRoom(MEMORY_BYTES)),
+                new NodeGroups.Clients(
+                        Partitions.limits(config.limits().batchBytes(Integer.MAX_VALUE)),
+                        buffers,
+                        TrafficObserver.NONE,
+                        StreamClock.of(shard::now),
+                        MEMORY_BYTES,
+                        new TransactionRoutes(
+                                SELF, controller::current, partitions, courier, peers)),
+                partitions,
+                new GroupDefinitions(SELF, controller::current, partitions, courier),
+                List.of(shard));
+    }
+
+    private Requests.Node node() {
+        ClusterSight sight =
+                new ClusterSight() {
+                    @Override
+                    public Map<NodeId, Set<Long>> stopped() {
+                        return Map.of(SELF, partitions.stopped());
+                    }
+
+                    @Override
+                    public long latestTimeMs() {
+                        return shard.now().toEpochMilli();
+                    }
+
+                    @Override
+                    public List<MetadataCommand> plan(MetadataView view, Rebalancer.Limits limits) {
+                        return List.of();
+                    }
+                };
+        return new Requests.Node(
+                SELF,
+                VERSION,
+                controller::submit,
+                () -> controller,
+                new ControllerMembership(
+                        null, true, PeerVersions.of(VERSION), () -> controller, () -> null),
+                sight,
+                new TopicRouter(new TopicPeers(SELF, controller::current, (_, _) -> {})));
+    }
+
+    String address() {
+        return "127.0.0.1:" + network.port();
+    }
+
+    VirtualShard shard() {
+        return shard;
+    }
+
+    /** Returns the number of tasks and messages that clients hold. Shard thread only. */
+    long heldByClients() {
+        long held = 0;
+        for (StreamController partition : partitions.all()) {
+            ConsumerController consumers = partitions.consumersOf(partition.log().group());
+            if (consumers != null && consumers.isLeading()) {
+                PipelineTerm pipelines = consumers.pipelines();
+                held += pipelines == null ? 0 : pipelines.machine().desk().heldTasks();
+                for (ObjectId group : consumers.machine().groups()) {
+                    held +=
+                            Objects.requireNonNull(consumers.machine().status(group))
+                                    .progress()
+                                    .inFlight();
+                }
+            }
+        }
+        return held;
+    }
+
+    @Override
+    public void close() {
+        network.close();
+        shard.close();
+    }
+}
