@@ -39,11 +39,13 @@ class UsageTest {
                         "simulate",
                         "stream",
                         "tx",
+                        "pipeline",
+                        "topic",
                         "package",
                         "test")) {
             assertThat(help.out()).containsPattern("(?m)^    " + command + " +[A-Z]");
         }
-        for (String later : List.of("pipeline", "user", "token", "backup")) {
+        for (String later : List.of("user", "token", "backup")) {
             assertThat(help.out()).doesNotContainPattern("(?m)^    " + later + " ");
         }
     }
@@ -72,7 +74,7 @@ class UsageTest {
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
                 .contains("unknown option --kye")
-                .contains("Did you mean --key?")
+                .contains("Did you mean --key")
                 .contains("hadron pub --help");
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -119,6 +120,32 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Order(2)
+    void topicsSpanAllNodes() {
+        String[] addresses = cluster.url().substring("hadron://".length()).split(",");
+        List<String> seen = new CopyOnWriteArrayList<>();
+        try (HadronClient asker = HadronClient.connect("hadron://" + addresses[0]);
+                HadronClient second = HadronClient.connect("hadron://" + addresses[1]);
+                HadronClient third = HadronClient.connect("hadron://" + addresses[2])) {
+            second.topics().subscribe("news.*", message -> seen.add("all " + message.valueText()));
+            List.of(second, third)
+                    .forEach(member ->
+                            member.topics()
+                                    .subscribe(
+                                            "news.>",
+                                            "q",
+                                            message -> seen.add("queue " + message.valueText())));
+            third.topics().respond("echo", request -> Event.record(null, request.value()));
+            assertThat(asker.topics().request("echo", Event.record(null, "hello")).valueText())
+                    .isEqualTo("hello");
+            IntStream.range(0, 50)
+                    .forEach(i -> asker.topics().publish("news.a", Event.record(null, "m" + i)));
+            await().atMost(Duration.ofSeconds(30)).until(() -> seen.size() >= 100);
+            assertThat(seen).hasSize(100).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
     @Order(3)
     void aDrainedNodeLeadsNothingAndClientsDoNotNotice() {
         try (HadronClient client = HadronClient.connect(cluster.url());
@@ -208,6 +235,11 @@ class ThreeNodesTest {
         assertThat(run(stream, "apply", "-f", "-").code()).isZero();
         assertThat(run("1\n2\n3\n", "pub", "pairs", "-q").code()).isZero();
         awaitWell();
+        // A node that is taken for down during the apply gets no replica.
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(500))
+                .until(ThreeNodesTest::spreadsPairs);
+        awaitWell();
         ProcessHandle.of(node("3").path("pid").asLong()).orElseThrow().destroyForcibly();
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() ->
@@ -243,6 +275,14 @@ class ThreeNodesTest {
                 .allMatch(row -> row.path("state").asText().equals("recovered"));
         await().atMost(Duration.ofSeconds(60)).until(() -> groups("leaderless") == 0);
         assertThat(json("cluster", "audit")).hasSize(lost);
+    }
+
+    private static boolean spreadsPairs() {
+        boolean spread = node("3").path("replicas").asInt() > 6;
+        if (!spread) {
+            json("cluster", "rebalance");
+        }
+        return spread;
     }
 
     private static int groups(String state) {
