@@ -78,3 +78,10 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Messages of {{ $labels.stream }} were given up. See hadron dlq list."
+
+      - alert: HadronInstancesParked
+        expr: sum by (namespace, pipeline) (hadron_stage_parked) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Instances are parked. See hadron pipeline instances {{ $labels.namespace }}/{{ $labels.pipeline }} --parked."
