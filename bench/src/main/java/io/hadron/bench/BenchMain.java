@@ -1,8 +1,10 @@
 package io.hadron.bench;
 
 import io.hadron.bench.compare.CompareCommand;
+import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.feature.IdsCommand;
 import io.hadron.bench.feature.KeysCommand;
+import io.hadron.bench.feature.PipelineCommand;
 import io.hadron.client.HadronException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -19,6 +21,8 @@ import picocli.CommandLine.Command;
             LoadCommand.Transact.class,
             IdsCommand.class,
             KeysCommand.class,
+            PipelineCommand.class,
+            TopicsCommand.class,
             CompareCommand.class,
             JmhCommand.class,
         })

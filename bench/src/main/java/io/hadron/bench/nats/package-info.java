@@ -1,6 +1,6 @@
 /**
- * The load driver for NATS JetStream. It needs jnats, which only the load processes of NATS have on
- * their class path: the distribution does not contain that library.
+ * The load drivers for NATS. They need jnats, which is fetched only for a comparison: the
+ * distribution does not contain that library.
  */
 @NullMarked
 package io.hadron.bench.nats;
