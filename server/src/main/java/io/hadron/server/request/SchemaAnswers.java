@@ -5,14 +5,17 @@ import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlRenderer;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Answers requests that read or change the schema. */
 final class SchemaAnswers {
@@ -117,6 +121,7 @@ final class SchemaAnswers {
     private ChangeResponse commit(ChangeSet changes) throws RequestFailure, InterruptedException {
         MetadataView view = metadata.get();
         Plan plan = Planner.plan(view, changes);
+        requireReadable(view, changes, plan);
         MetadataCommand.ApplyChangeSet command = command(changes);
         List<Problem> tooMuch = HeapNeed.refusals(view, command);
         if (!tooMuch.isEmpty()) {
@@ -151,6 +156,32 @@ final class SchemaAnswers {
                     MetadataOutcome.RecoveryForced _ ->
                     throw new IllegalStateException("a change set was answered with " + outcome);
         };
+    }
+
+    /**
+     * Keeps the name of a pipeline out of the controller's log while older nodes, which could not
+     * read even a refused command, may be members.
+     */
+    private static void requireReadable(MetadataView view, ChangeSet changes, Plan plan)
+            throws RequestFailure {
+        boolean namesPipeline =
+                Stream.of(
+                                changes.objects().stream().map(DesiredObject::ref),
+                                changes.deletes().stream(),
+                                changes.options().allowDataLoss().stream())
+                        .flatMap(refs -> refs)
+                        .anyMatch(ref -> ref.kind() == Kind.PIPELINE);
+        if (namesPipeline && view.featureLevel() < FeatureLevel.PIPELINES) {
+            throw SchemaWire.rejected(
+                    plan.problems().isEmpty()
+                            ? List.of(
+                                    Problem.of(
+                                            ProblemCode.NOT_AVAILABLE_YET,
+                                            "pipelines need feature level "
+                                                    + FeatureLevel.PIPELINES,
+                                            "raise the level with: hadron cluster upgrade"))
+                            : plan.problems());
+        }
     }
 
     /**

@@ -8,6 +8,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.admin.AuditEntry;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.LevelChange;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeProfile;
@@ -56,6 +57,26 @@ class UpgradeTest {
                 assertThatThrownBy(client::begin)
                         .isInstanceOf(HadronException.Invalid.class)
                         .hasMessageContaining("hadron cluster upgrade");
+                assertThatThrownBy(() -> client.topics().request("t", Event.record("k", "v")))
+                        .hasMessageContaining("topics need feature level 6");
+                // The controller would take this harmless command, but an older node could not read
+                // it.
+                assertThatThrownBy(() ->
+                                client.admin()
+                                        .apply(
+                                                ChangeSet.of(
+                                                                "a.yaml",
+                                                                "{kind: Namespace, metadata: {name: a}}")
+                                                        .withAllowDataLoss(
+                                                                List.of("Pipeline/default/p"))))
+                        .hasMessageContaining("pipelines need feature level 6");
+                assertThatThrownBy(() ->
+                                client.admin()
+                                        .apply(
+                                                ChangeSet.of(
+                                                        "p.yaml",
+                                                        "{kind: Pipeline, metadata: {name: p}, spec: {input: orders, stages: [{name: a}]}}")))
+                        .hasMessageContaining("needs feature level 6");
                 assertThatThrownBy(() -> client.admin().upgrade(false))
                         .isInstanceOf(HadronException.Conflict.class)
                         .hasMessageContaining("not known to node " + older + " (build older");
