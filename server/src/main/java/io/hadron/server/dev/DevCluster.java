@@ -66,12 +66,14 @@ public final class DevCluster {
             stop();
             return 1;
         }
-        System.out.printf(
-                "ready hadron://%s nodes=%d data=%s in %d ms%n",
-                addresses(layout.places()),
-                nodes.size(),
-                layout.data(),
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+        // One write: the nodes may log to the same file.
+        System.out.print(
+                String.format(
+                        "ready hadron://%s nodes=%d data=%s in %d ms%n",
+                        addresses(layout.places()),
+                        nodes.size(),
+                        layout.data(),
+                        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)));
         awaitEnd();
         if (!stopping) {
             exitCode = 1;
