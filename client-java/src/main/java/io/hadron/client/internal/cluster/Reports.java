@@ -1,4 +1,4 @@
-package io.hadron.client.internal.consume;
+package io.hadron.client.internal.cluster;
 
 import io.hadron.client.ErrorListener;
 import org.jspecify.annotations.Nullable;

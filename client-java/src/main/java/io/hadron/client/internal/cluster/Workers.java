@@ -1,4 +1,4 @@
-package io.hadron.client.internal.consume;
+package io.hadron.client.internal.cluster;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.ThreadFactory;
@@ -14,7 +14,7 @@ public final class Workers {
     private Workers() {}
 
     /** Returns the default number of parallel handlers. */
-    static int defaultParallelism(int maxInFlight) {
+    public static int defaultParallelism(int maxInFlight) {
         return Math.min(maxInFlight, VIRTUAL == null ? MAX_PLATFORM : MAX_VIRTUAL);
     }
 

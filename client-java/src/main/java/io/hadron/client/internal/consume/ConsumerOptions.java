@@ -1,5 +1,6 @@
 package io.hadron.client.internal.consume;
 
+import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.transaction.Transactions;
 

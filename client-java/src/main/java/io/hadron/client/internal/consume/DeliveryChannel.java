@@ -4,6 +4,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Backoff;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.LeaderSeeker;
+import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.Route;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Connection;

@@ -7,6 +7,7 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.Wait;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.transaction.Transactions;

@@ -7,6 +7,7 @@ import io.hadron.client.Outcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.Workers;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,7 @@ package io.hadron.client.internal.consume;
 import io.hadron.client.HadronException;
 import io.hadron.client.Subscription;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.Reports;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

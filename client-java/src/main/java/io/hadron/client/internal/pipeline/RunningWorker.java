@@ -8,7 +8,7 @@ import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.cluster.Wait;
-import io.hadron.client.internal.consume.Workers;
+import io.hadron.client.internal.cluster.Workers;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.PipelineHead;

@@ -24,6 +24,7 @@ import io.hadron.proto.wire.TaskShape;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ final class StageSession implements ChannelHandler {
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private long channel;
     private int unanswered;
-    private int awaitingOutputs;
+
     private boolean finishing;
     private volatile @Nullable HadronException endedWith;
 
@@ -153,7 +154,7 @@ final class StageSession implements ChannelHandler {
         while (!reports.isEmpty() && (unanswered < WINDOW || isEnded())) {
             send(nextReports());
         }
-        if (finishing && unanswered + awaitingOutputs == 0 && reports.isEmpty()) {
+        if (finishing && unanswered == 0 && reports.isEmpty()) {
             finished.complete(null);
         }
     }
@@ -200,7 +201,7 @@ final class StageSession implements ChannelHandler {
             request.addReports(report.header);
             payload.addAll(report.outputs);
         }
-        count(afterOutputs, 1);
+        unanswered++;
         connection.request(
                 Method.STAGE_REPORT,
                 request.build(),
@@ -210,34 +211,33 @@ final class StageSession implements ChannelHandler {
                     @Override
                     public void replied(Frame frame) throws FrameException {
                         HadronException[] refusals = new HadronException[batch.size()];
-                        for (TaskRefusal refusal :
-                                frame.header(TaskReportResponse.parser()).getRefusalsList()) {
+                        TaskReportResponse response = frame.header(TaskReportResponse.parser());
+                        if (response.getOutputsLate()) {
+                            Arrays.fill(
+                                    refusals,
+                                    Failures.of(
+                                            ErrorCode.UNAVAILABLE,
+                                            "the stage is done, but its notices are dropped, because its outputs are not in their streams yet"));
+                        }
+                        for (TaskRefusal refusal : response.getRefusalsList()) {
                             refusals[refusal.getReport()] = Failures.of(refusal.getFailure());
                         }
                         for (int i = 0; i < refusals.length; i++) {
                             batch.get(i).answer.accept(refusals[i]);
                         }
-                        count(afterOutputs, -1);
+                        unanswered--;
                         flush();
                     }
 
                     @Override
                     public void failed(HadronException error) {
                         batch.forEach(report -> report.answer.accept(error));
-                        count(afterOutputs, -1);
+                        unanswered--;
                         // The leader may still count these tasks as held. A new channel has none.
                         abandon(error);
                         flush();
                     }
                 });
-    }
-
-    private void count(boolean afterOutputs, int change) {
-        if (afterOutputs) {
-            awaitingOutputs += change;
-        } else {
-            unanswered += change;
-        }
     }
 
     void drain() {

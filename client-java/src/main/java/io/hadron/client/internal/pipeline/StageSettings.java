@@ -2,8 +2,8 @@ package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.Topics;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.StreamName;
-import io.hadron.client.internal.consume.Reports;
 import java.util.function.Supplier;
 
 /**
