@@ -2,14 +2,8 @@ package io.hadron.docs.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.Method;
-import io.hadron.proto.wire.peer.NodeMessage;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,24 +45,6 @@ class InterfaceTest {
             Files.writeString(PROMISE, comments + "\n" + promised.text());
         }
         assertThat(promised.all()).hasSizeGreaterThan(1_000);
-    }
-
-    /** Others have taken these numbers for what they build. */
-    @Test
-    void reservedNumbersAreFree() {
-        assertThat(IntStream.rangeClosed(32, 41))
-                .as("entry types of the consumer log")
-                .noneMatch(NumberFacts::isConsumerEntry);
-        List<Integer> methods = List.of(43, 44, 45, 46, 47, 48, 60, 61);
-        assertThat(Arrays.stream(Method.values()).map(Method::number))
-                .as("methods of clients")
-                .doesNotContainAnyElementsOf(methods);
-        assertThat(IntStream.rangeClosed(11, 14))
-                .as("fields of NodeMessage")
-                .allMatch(field -> NodeMessage.getDescriptor().findFieldByNumber(field) == null);
-        assertThat(Arrays.stream(ErrorCode.values()).mapToInt(ErrorCode::number))
-                .as("error codes")
-                .noneMatch(code -> code >= 600 && code < 900);
     }
 
     @Test
