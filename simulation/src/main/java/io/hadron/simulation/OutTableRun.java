@@ -173,7 +173,7 @@ final class OutTableRun {
         relays.forEach(SimRelay::behave);
         workers.forEach(SimKeyWorker::behave);
         reader =
-                new SimFollower(
+                SimFollower.ofTransactions(
                         around.forClient(),
                         setup.partition(),
                         record -> stored.put(record.offset(), row(record.value())));

@@ -22,7 +22,7 @@ public final class SimulateMain {
     private static final int MAX_THREADS = 1_000;
     private static final String USAGE_LINE =
             "usage: hadron simulate [--seeds N] [--from S] [--millis M] [--nodes N] [--clients N]"
-                    + " [--transactions] [--outbox]"
+                    + " [--transactions] [--outbox] [--pipelines]"
                     + " [--without KIND,KIND] [--bug NAME] [--threads N] [--all] [--history] [--shrink] | --table";
 
     private record Request(long seeds, SimulationOptions options, int threads, Set<Flag> flags) {}
@@ -170,9 +170,13 @@ public final class SimulateMain {
         }
         return new Request(
                 seeds,
-                flags.contains(Flag.OUTBOX)
-                        ? options.withOutTable()
-                        : flags.contains(Flag.TRANSACTIONS) ? options.withTransactions() : options,
+                flags.contains(Flag.PIPELINES)
+                        ? options.withPipelines()
+                        : flags.contains(Flag.OUTBOX)
+                                ? options.withOutTable()
+                                : flags.contains(Flag.TRANSACTIONS)
+                                        ? options.withTransactions()
+                                        : options,
                 threads,
                 flags);
     }
@@ -191,6 +195,7 @@ public final class SimulateMain {
         HELP,
         HISTORY,
         OUTBOX,
+        PIPELINES,
         SHRINK,
         TABLE,
         TRANSACTIONS;

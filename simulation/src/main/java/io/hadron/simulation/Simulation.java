@@ -59,6 +59,7 @@ public final class Simulation {
     private final Nemesis nemesis;
     private @Nullable TransactionRun transactions;
     private @Nullable OutTableRun table;
+    private @Nullable PipelineRun pipeline;
     private long events;
 
     private Simulation(SimulationOptions options) {
@@ -152,6 +153,17 @@ public final class Simulation {
         if (options.transactions()) {
             transactions = new TransactionRun(cluster, scheduler, history, around, dice.split());
         }
+        if (options.load() == Load.PIPELINES) {
+            pipeline =
+                    new PipelineRun(
+                            cluster,
+                            scheduler,
+                            history,
+                            around,
+                            dice.split(),
+                            options.bug(),
+                            faults.mixture().control().skewMs());
+        }
         if (options.load() == Load.OUT_TABLE) {
             table =
                     new OutTableRun(
@@ -203,6 +215,14 @@ public final class Simulation {
         if (transactions != null) {
             transactions.heal();
         }
+        if (pipeline != null) {
+            pipeline.heal();
+            runUntil(pipeline::isAtRest);
+            if (isSound() && !pipeline.isAtRest()) {
+                problems.add(pipeline.unfinished());
+            }
+            pipeline.retryParked();
+        }
         if (table != null) {
             table.heal();
             runUntil(table::isDoneButForTheFailingKey);
@@ -234,6 +254,7 @@ public final class Simulation {
                 && cluster.isSettled()
                 && (transactions == null || transactions.isQuiet())
                 && (table == null || table.isQuiet())
+                && (pipeline == null || pipeline.isQuiet())
                 && machine.groups().stream().allMatch(group -> isDone(machine.status(group)));
     }
 
@@ -280,6 +301,9 @@ public final class Simulation {
             if (table != null) {
                 problems.add(table.unfinished());
             }
+            if (pipeline != null && !pipeline.isQuiet()) {
+                problems.add(pipeline.unfinished());
+            }
             ConsumerMachine machine = machine();
             problems.add(
                     "groups: "
@@ -301,6 +325,9 @@ public final class Simulation {
         }
         if (table != null) {
             table.finish();
+        }
+        if (pipeline != null) {
+            pipeline.finish();
         }
         long skew = 2 * faults.mixture().control().skewMs();
         new HistoryChecker(new Tolerance(0, 0, skew))

@@ -55,9 +55,13 @@ public record SimulationOptions(
                 clients,
                 without,
                 load.atLeast(
-                        planted.needsOutTable()
-                                ? Load.OUT_TABLE
-                                : planted.needsTransactions() ? Load.TRANSACTIONS : Load.PLAIN));
+                        planted.needsPipelines()
+                                ? Load.PIPELINES
+                                : planted.needsOutTable()
+                                        ? Load.OUT_TABLE
+                                        : planted.needsTransactions()
+                                                ? Load.TRANSACTIONS
+                                                : Load.PLAIN));
     }
 
     public SimulationOptions withTransactions() {
@@ -69,8 +73,12 @@ public record SimulationOptions(
         return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.OUT_TABLE);
     }
 
+    public SimulationOptions withPipelines() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.PIPELINES);
+    }
+
     public boolean transactions() {
-        return load != Load.PLAIN;
+        return load.hasMovers();
     }
 
     public SimulationOptions withNodes(int number) {
@@ -101,6 +109,7 @@ public record SimulationOptions(
                     case PLAIN -> "";
                     case TRANSACTIONS -> " --transactions";
                     case OUT_TABLE -> " --outbox";
+                    case PIPELINES -> " --pipelines";
                 }
                 + (nodes == 0 ? "" : " --nodes " + nodes)
                 + (clients == 0 ? "" : " --clients " + clients)

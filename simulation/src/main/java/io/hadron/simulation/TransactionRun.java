@@ -71,7 +71,7 @@ final class TransactionRun {
         for (long partition : outputs) {
             history.add(new Watching("reader", Long.toString(partition)));
             readers.add(
-                    new SimFollower(
+                    SimFollower.ofTransactions(
                             around.forClient(),
                             partition,
                             record -> history.add(new Shown("reader", record))));
@@ -194,7 +194,9 @@ final class TransactionRun {
     /** Starts new readers. The run is quiet again when they have read everything. */
     void readAgain() {
         outputs.forEach(partition ->
-                readers.add(new SimFollower(around.forClient(), partition, finalRecords::add)));
+                readers.add(
+                        SimFollower.ofTransactions(
+                                around.forClient(), partition, finalRecords::add)));
     }
 
     /** Records the final state. The input's final partition must be in the history. */

@@ -11,7 +11,8 @@ import io.hadron.simulation.world.Life;
 import io.hadron.simulation.world.Trace;
 
 /** Passes the notifications of a log to the audit first, then to the log's owner. */
-record AuditedLog(ReplicaLog log, LogListener owner, NodeId node, Audit audit, Life life)
+record AuditedLog(
+        ReplicaLog log, LogListener owner, NodeId node, Audit audit, Life life, PipelinePaths paths)
         implements LogListener {
 
     private void trace(String news) {
@@ -22,6 +23,7 @@ record AuditedLog(ReplicaLog log, LogListener owner, NodeId node, Audit audit, L
     public void startServing(long term) {
         trace("serves term " + term + " from " + log.lowMark() + " to " + log.endOffset());
         audit.serving(log, node, term);
+        paths.serving(log);
         life.pass(CrashPoint.SERVING);
         owner.startServing(term);
     }
@@ -45,6 +47,7 @@ record AuditedLog(ReplicaLog log, LogListener owner, NodeId node, Audit audit, L
 
     @Override
     public void replicated(StoredBatch batch) {
+        paths.replicated(batch);
         owner.replicated(batch);
     }
 
@@ -62,6 +65,7 @@ record AuditedLog(ReplicaLog log, LogListener owner, NodeId node, Audit audit, L
     @Override
     public void replaced(StoredState state) {
         trace("replaced, begins at " + log.lowMark());
+        paths.replaced();
         owner.replaced(state);
     }
 

@@ -31,12 +31,14 @@ import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.PushWindow;
 import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.simulation.crc.CrcPort;
+import io.hadron.simulation.crc.PipelineSetup;
 import io.hadron.simulation.crc.SimCrc;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.DiskSabotage;
 import io.hadron.simulation.sabotage.LetterSabotage;
 import io.hadron.simulation.sabotage.NewsSabotage;
 import io.hadron.simulation.sabotage.PeerSabotage;
+import io.hadron.simulation.sabotage.PipelineSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.sabotage.TermSabotage;
 import io.hadron.simulation.sabotage.TransactionSabotage;
@@ -118,6 +120,7 @@ public final class Broker {
     private final ReplicaDirector director;
     private final TermSabotage terms;
     private final PeerSabotage messages;
+    private final PipelineSabotage pipelines;
     private final StreamDoor door;
     private final Map<ObjectId, Integer> links = new HashMap<>();
     private final Set<Long> ending = new HashSet<>();
@@ -155,7 +158,19 @@ public final class Broker {
         this.deliveries = new DeliveryTimes(life);
         this.terms = new TermSabotage(bug, identity.node);
         this.messages = new PeerSabotage(bug, store, this::isNamedLeader);
-        this.director = direct(bug);
+        var definitions =
+                new GroupDefinitions(node(), () -> metadata, partitions, couriers.outgoing());
+        PipelineSetup pipeline = crc().pipeline();
+        this.pipelines =
+                new PipelineSabotage(
+                        bug,
+                        life,
+                        new PipelineSabotage.Reach(
+                                pipeline == null ? -1 : pipeline.input(),
+                                partitions,
+                                disk::written,
+                                definitions::publish));
+        this.director = direct(bug, definitions);
         this.door = new StreamDoor(this);
         director.expect(identity.session);
         director.onOpened(terms.heard(metadata));
@@ -164,18 +179,25 @@ public final class Broker {
         new Housekeeping(this, dice.split());
     }
 
-    private ReplicaDirector direct(PlantedBug bug) {
+    private ReplicaDirector direct(PlantedBug bug, GroupDefinitions definitions) {
         Commands commands = new Commands(node(), life, around.wires.crc, around.audit, bug);
+        PipelineSetup pipeline = crc().pipeline();
         LogTap sabotage = new NewsSabotage(bug, crc().ids(), life);
         LogTap tap =
                 (log, owner) ->
                         new AuditedLog(
-                                log, sabotage.between(log, owner), node(), around.audit, life);
+                                log,
+                                sabotage.between(log, owner),
+                                node(),
+                                around.audit,
+                                life,
+                                new PipelinePaths(
+                                        pipeline != null && pipeline.consumers() == log.group(),
+                                        history()));
         int level =
                 bug == PlantedBug.ATTEMPT_AT_HAND_OUT ? FeatureLevel.FIRST : FeatureLevel.NEWEST;
         InstantSource clock = () -> Instant.ofEpochMilli(life.clockMs());
-        GroupDefinitions definitions =
-                new GroupDefinitions(node(), () -> metadata, partitions, couriers.outgoing());
+
         boolean pauses = life.faults().mixture().deaths().pauses() > 0;
         return NodeGroups.direct(
                 new NodeGroups.Controller(() -> metadata, commands, life::after),
@@ -203,7 +225,7 @@ public final class Broker {
                         ROOM,
                         new TransactionSabotage(routes, bug, life)),
                 partitions,
-                new LetterSabotage(definitions, bug, life),
+                new LetterSabotage(definitions, partitions, bug, life),
                 List.of(shard));
     }
 
@@ -402,6 +424,10 @@ public final class Broker {
 
     public Partitions partitions() {
         return partitions;
+    }
+
+    PipelineSabotage pipelineSabotage() {
+        return pipelines;
     }
 
     SimShard shard() {

@@ -29,6 +29,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.proto.wire.SettleRequest;
 import io.hadron.proto.wire.Settlement;
+import io.hadron.proto.wire.TaskPush;
 import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.TxResponse;
 import io.hadron.simulation.history.Observation;
@@ -109,7 +110,7 @@ public final class ChannelLink extends SimSession {
         toBroker.send(() -> broker.life().run(() -> broker.inTurn(action)));
     }
 
-    private void call(Runnable action) {
+    void call(Runnable action) {
         if (broker.network().breaksConnection(dice)) {
             cut();
         } else if (!broken) {
@@ -117,13 +118,21 @@ public final class ChannelLink extends SimSession {
         }
     }
 
-    private long expect(Listener listener) {
+    long expect(Listener listener) {
         listeners.put(++lastCall, listener);
         return lastCall;
     }
 
-    private void refuse() {
+    void refuse() {
         fail(Method.CLOSE, CHANNEL, Failure.getDefaultInstance());
+    }
+
+    /**
+     * Gives the channel to a service of the broker. The action runs when the connection is lost.
+     */
+    ClientChannel claim(Runnable lost) {
+        onLoss = lost;
+        return channel;
     }
 
     /** Reads from the offset, or from the low mark if that is higher. */
@@ -344,6 +353,8 @@ public final class ChannelLink extends SimSession {
             Method method, long correlation, MessageLite header, List<Payload> payload) {
         if (method == Method.TX) {
             broker.life().pass(CrashPoint.BEFORE_TRANSACTION_ANSWER);
+        } else if (method == Method.STAGE_REPORT) {
+            broker.life().pass(CrashPoint.BEFORE_SETTLED);
         }
         tell(correlation, header, payload);
     }
@@ -351,7 +362,12 @@ public final class ChannelLink extends SimSession {
     @Override
     public void push(long id, MessageLite header, List<Payload> payload) {
         onPush.accept(header);
-        tell(id, header, payload);
+        if (header instanceof TaskPush tasks) {
+            broker.life().pass(CrashPoint.BEFORE_DELIVERY);
+            tell(id, broker.pipelineSabotage().pushed(tasks), payload);
+        } else {
+            tell(id, header, payload);
+        }
     }
 
     @Override
@@ -359,7 +375,7 @@ public final class ChannelLink extends SimSession {
         tell(correlation, failure, List.of());
     }
 
-    private void tell(long number, MessageLite header, List<Payload> payload) {
+    void tell(long number, MessageLite header, List<Payload> payload) {
         List<ByteBuffer> batches = copies(payload);
         toClient.send(() -> {
             heardMs = broker.life().now();

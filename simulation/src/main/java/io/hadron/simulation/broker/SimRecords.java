@@ -45,9 +45,15 @@ public final class SimRecords {
         for (String value : values) {
             byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
             SimRow row = SimRow.of(value);
-            byte[] key = row == null ? null : row.key().getBytes(StandardCharsets.UTF_8);
+            SimEvent event = SimEvent.of(value);
+            String key = row != null ? row.key() : event != null ? event.key() : "";
+            List<RecordHeader> headers =
+                    row != null ? row.headers() : event != null ? event.headers() : List.of();
             if (!builder.tryAppend(
-                    timestampMs, key, bytes, row == null ? List.of() : row.headers())) {
+                    timestampMs,
+                    key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8),
+                    bytes,
+                    headers)) {
                 throw new IllegalArgumentException("too many values for one batch");
             }
         }

@@ -12,19 +12,30 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a partition without a group, through changes of its leader, and reports the records of
- * transactions.
- */
+/** Reads a partition without a group, through changes of its leader, and reports its records. */
 public final class SimFollower {
     private final Surroundings around;
     private final long partition;
-    private final Consumer<Written> shown;
+    private final Consumer<SimRecords.Fetched> shown;
     private final SimRecords records = new SimRecords();
     private @Nullable ChannelLink link;
     private long next;
 
-    public SimFollower(Surroundings around, long partition, Consumer<Written> shown) {
+    /** Starts a reader that reports the records of transactions. */
+    public static SimFollower ofTransactions(
+            Surroundings around, long partition, Consumer<Written> shown) {
+        return new SimFollower(
+                around,
+                partition,
+                record -> {
+                    // Dead letters have headers.
+                    if (record.headers().isEmpty() || SimRow.of(record.value()) != null) {
+                        shown.accept(written(partition, record));
+                    }
+                });
+    }
+
+    public SimFollower(Surroundings around, long partition, Consumer<SimRecords.Fetched> shown) {
         this.around = around;
         this.partition = partition;
         this.shown = shown;
@@ -50,12 +61,7 @@ public final class SimFollower {
             next = opened.getOffset();
         }
         for (ByteBuffer batch : batches) {
-            for (SimRecords.Fetched record : records.decode(batch)) {
-                if (record.headers().isEmpty()
-                        || SimRow.of(record.value()) != null) { // dead letters have headers
-                    shown.accept(written(partition, record));
-                }
-            }
+            records.decode(batch).forEach(shown);
             next = BatchView.of(batch, 0).nextOffset();
         }
     }

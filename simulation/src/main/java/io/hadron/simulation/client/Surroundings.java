@@ -4,6 +4,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.Directory;
+import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Network;
@@ -102,9 +103,19 @@ public final class Surroundings {
      * null if either is down.
      */
     @Nullable ChannelLink connect(long group, ChannelLink.Listener listener) {
+        Broker process = presumedLeader(group);
+        return process == null ? null : new ChannelLink(process, group, dice, listener);
+    }
+
+    /** Like {@link #connect}, for the clients of a pipeline. */
+    @Nullable PipelineLink connectToPipeline(long group, ChannelLink.Listener listener) {
+        Broker process = presumedLeader(group);
+        return process == null ? null : new PipelineLink(process, group, dice, listener);
+    }
+
+    private @Nullable Broker presumedLeader(long group) {
         Broker asked = directory.process(dice.pick(directory.nodes()));
         NodeId leader = asked == null ? null : asked.leader(group);
-        Broker process = leader == null ? null : directory.process(leader);
-        return process == null ? null : new ChannelLink(process, group, dice, listener);
+        return leader == null ? null : directory.process(leader);
     }
 }

@@ -12,6 +12,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.simulation.crc.GroupView;
+import io.hadron.simulation.crc.PipelineSetup;
 import io.hadron.simulation.crc.SimCrc;
 import io.hadron.simulation.crc.TableSetup;
 import io.hadron.simulation.crc.TransactionSetup;
@@ -259,6 +260,11 @@ public final class Steward {
         if (more != null) {
             all.add(List.of(more.ledger(), more.ledgerConsumers()));
             all.add(List.of(more.controller()));
+        }
+        PipelineSetup pipeline = crc().pipeline();
+        if (pipeline != null) {
+            all.add(List.of(pipeline.input(), pipeline.consumers()));
+            all.add(List.of(pipeline.controller()));
         }
         TableSetup table = crc().table();
         if (table != null) {

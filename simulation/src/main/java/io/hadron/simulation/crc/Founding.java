@@ -107,12 +107,10 @@ final class Founding {
         apply(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
-        apply(MetadataCommand.ApplyChangeSet.of(TransactionStream.changes(1, replicas, 0), 0));
-        ObjectId system = Objects.requireNonNull(state.stream(TransactionStream.NAME)).id();
         return new TransactionSetup(
                 only(ControlGroupKind.SPC, "ledger"),
                 only(ControlGroupKind.SCC, "ledger"),
-                state.controlGroupsOf(ControlGroupKind.SPC, system).getFirst().id().value(),
+                addController(replicas),
                 id("movers"),
                 id("passing"),
                 id("waiting"));
@@ -155,6 +153,28 @@ final class Founding {
                 only(ControlGroupKind.SCC, "table"),
                 id("keyed"),
                 ids);
+    }
+
+    /** Adds the input of a pipeline, and a transaction controller for its producers. */
+    PipelineSetup addPipelineInput(int replicas) {
+        List<DesiredObject> wishes =
+                List.of(
+                        stream(PipelineSetup.INPUT, replicas),
+                        endless("watchers", "events", OpenTransactions.SKIP));
+        apply(
+                MetadataCommand.ApplyChangeSet.of(
+                        ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
+        return new PipelineSetup(
+                only(ControlGroupKind.SPC, "events"),
+                only(ControlGroupKind.SCC, "events"),
+                addController(replicas),
+                id("watchers"));
+    }
+
+    private long addController(int replicas) {
+        apply(MetadataCommand.ApplyChangeSet.of(TransactionStream.changes(1, replicas, 0), 0));
+        ObjectId system = Objects.requireNonNull(state.stream(TransactionStream.NAME)).id();
+        return state.controlGroupsOf(ControlGroupKind.SPC, system).getFirst().id().value();
     }
 
     /** A group that never gives a message up. */

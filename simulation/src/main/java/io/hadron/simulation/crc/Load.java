@@ -1,12 +1,22 @@
 package io.hadron.simulation.crc;
 
-/** The objects and clients of a run. Each load includes the ones before it. */
+/**
+ * The objects and clients of a run. Each load includes the plain one, and out tables include
+ * transactions.
+ */
 public enum Load {
     PLAIN,
     /** Clients move messages between streams in transactions. */
     TRANSACTIONS,
     /** Producers repeat ids to OutTable streams, whose groups are ordered by key. */
-    OUT_TABLE;
+    OUT_TABLE,
+    /** Workers run the stages of a pipeline, and an operator interferes. */
+    PIPELINES;
+
+    /** Whether clients move messages in transactions. */
+    public boolean hasMovers() {
+        return this == TRANSACTIONS || this == OUT_TABLE;
+    }
 
     public Load atLeast(Load other) {
         return compareTo(other) >= 0 ? this : other;

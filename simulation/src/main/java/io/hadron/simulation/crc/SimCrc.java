@@ -49,6 +49,7 @@ public final class SimCrc {
     private final GroupIds ids;
     private final @Nullable TransactionSetup transactions;
     private final @Nullable TableSetup table;
+    private final @Nullable PipelineSetup pipeline;
     private final List<SimGroup> consumerGroups;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
@@ -60,8 +61,9 @@ public final class SimCrc {
     /** Creates the initial nodes and groups; see {@link Founding}. */
     public SimCrc(int nodes, int replicas, Load load, Dedupe.IdKind idKind) {
         var founding = new Founding(nodes, replicas);
-        this.transactions = load != Load.PLAIN ? founding.addTransactions(replicas) : null;
+        this.transactions = load.hasMovers() ? founding.addTransactions(replicas) : null;
         this.table = load == Load.OUT_TABLE ? founding.addTable(replicas, idKind) : null;
+        this.pipeline = load == Load.PIPELINES ? founding.addPipelineInput(replicas) : null;
         this.state = founding.state();
         this.ids = founding.ids();
         this.consumerGroups = founding.consumerGroups();
@@ -167,7 +169,15 @@ public final class SimCrc {
         if (table != null) {
             all.addAll(List.of(table.partition(), table.consumers()));
         }
+        if (pipeline != null) {
+            all.addAll(List.of(pipeline.input(), pipeline.consumers(), pipeline.controller()));
+        }
         return all;
+    }
+
+    /** Null in a run without a pipeline. */
+    public @Nullable PipelineSetup pipeline() {
+        return pipeline;
     }
 
     /** Null in a run without an OutTable stream. */

@@ -33,6 +33,7 @@ public final class HistoryChecker {
         new TransactionRules(history, violations).check();
         new IdRules(history, violations).check();
         new KeyRules(history, violations).check();
+        new PipelineRules(history, tolerance, violations).check();
         violations.sort((a, b) -> a.rule().compareTo(b.rule()));
         return violations;
     }

@@ -247,4 +247,78 @@ public sealed interface Observation {
 
     /** The messages of this key have failed until now, and the group had time for all others. */
     record KeyRecovers(String key) implements Observation {}
+
+    /**
+     * A stage as a revision declares it.
+     *
+     * @param inputs its dependencies, as {@code stage.output}
+     * @param outputs the streams by the names of its outputs
+     */
+    record StagePlan(List<String> predecessors, List<String> inputs, Map<String, String> outputs) {}
+
+    /** A revision of the pipeline was applied. */
+    record Revised(long revision, boolean ordered, Map<String, StagePlan> stages)
+            implements Observation {}
+
+    /**
+     * A committed record of the pipeline's input.
+     *
+     * @param key empty if it has none
+     * @param due the end of its delay, or 0
+     */
+    record PipelineEvent(long offset, String value, String key, boolean matches, long due)
+            implements Observation {}
+
+    /** A stage in one run of the instance at an offset. */
+    record Step(long offset, int run, String stage) {}
+
+    /** A worker received a task. */
+    record StageTask(
+            Step step,
+            int attempt,
+            long revision,
+            String event,
+            Map<String, String> inputs,
+            long time)
+            implements Observation {}
+
+    /** A worker sent a completion, with the values of its outputs by name. */
+    record StageCompleted(String report, StageTask task, Map<String, String> outputs, long time)
+            implements Observation {}
+
+    /** A worker asked for another attempt after a delay. */
+    record StageDelayed(String report, StageTask task, long delayMs, long time)
+            implements Observation {}
+
+    /** A worker learned whether a report is committed. */
+    record StageAnswered(String report, boolean accepted) implements Observation {}
+
+    /** The orders of an operator for instances. */
+    enum OrderKind {
+        RETRY,
+        CANCEL,
+        RERUN
+    }
+
+    /**
+     * An operator sent an order. The order is observed again, with the outcome OK, if it has
+     * changed an instance.
+     *
+     * @param step the run that the operator saw; offset -1 = all parked instances, empty stage =
+     *     all stages
+     */
+    record InstanceOrdered(OrderKind kind, Step step, Span span, Outcome outcome)
+            implements Observation {}
+
+    /** A committed output in its stream. */
+    record StageOutput(String stream, String value) implements Observation {}
+
+    /** A committed dead letter of an instance. */
+    record InstanceLetter(long offset, int run, String value) implements Observation {}
+
+    /** All instances have ended, and all streams are read. The pipeline counts this many starts. */
+    record FinalPipeline(long started) implements Observation {}
+
+    /** The run has reached a rare path. No rule depends on it; tests check that seeds get there. */
+    record Reached(String path) implements Observation {}
 }

@@ -69,5 +69,27 @@ public enum Rule {
     /** A failing key holds up no other key. */
     K2_KEYS_APART,
     /** A delayed message is not handed out before its time. */
-    K3_DELAY
+    K3_DELAY,
+    /**
+     * A stage completes once in each run. Its outputs appear once, as declared, or not at all. So
+     * does a dead letter.
+     */
+    W1_ONE_COMPLETION,
+    /**
+     * A task follows the completions of its predecessors, and gets the event and their committed
+     * outputs.
+     */
+    W2_TRUE_INPUTS,
+    /** Every committed event that matches starts one instance. No other record starts one. */
+    W3_ONE_INSTANCE,
+    /** An instance keeps the revision that it began with. */
+    W4_REVISION_KEPT,
+    /** After healing, every instance ends or is parked. A parked one ends after a retry. */
+    W5_ALL_END,
+    /** With key ordering, an instance begins after the earlier ones of its key have ended. */
+    W6_KEY_ORDER,
+    /** No stage of a run completes after the run was cancelled. */
+    W7_CANCEL_IS_FINAL,
+    /** No task is handed out before its back-off, or the delay of its event, is over. */
+    W8_DELAYS
 }

@@ -1,6 +1,7 @@
 package io.hadron.simulation.sabotage;
 
 import io.hadron.control.consumer.GroupDirectory;
+import io.hadron.control.node.Partitions;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
@@ -21,8 +22,12 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/** Planted bugs and crash points between the consumer controller and the dead-letter stream. */
-public record LetterSabotage(GroupDirectory directory, PlantedBug bug, Life life)
+/**
+ * Planted bugs and crash points between the consumer controller and the streams of its dead letters
+ * and outputs.
+ */
+public record LetterSabotage(
+        GroupDirectory directory, Partitions partitions, PlantedBug bug, Life life)
         implements GroupDirectory {
 
     @Override
@@ -30,12 +35,24 @@ public record LetterSabotage(GroupDirectory directory, PlantedBug bug, Life life
         life.pass(CrashPoint.BEFORE_DEAD_LETTER);
         switch (bug) {
             case ANONYMOUS_DEAD_LETTERS -> directory.publish(target, anonymous(call));
+            case OTHER_BATCHES_AFTER_FAIL_OVER ->
+                    directory.publish(target, isInherited(call) ? anonymous(call) : call);
             case REPORT_DEAD_LETTERS_EARLY -> {
                 directory.publish(target, answered(call, Nobody.LISTENS));
                 call.answer().acked(0, 1, false);
             }
             default -> directory.publish(target, answered(call, new Watched(call.answer(), life)));
         }
+    }
+
+    /** Whether the batch holds outputs that an earlier leader has decided. */
+    private boolean isInherited(ProduceCall call) {
+        ByteBuffer bytes = call.payload().bytes();
+        return partitions.logs().stream()
+                .anyMatch(log ->
+                        bytes.getLong(RecordBatchLayout.PRODUCER_ID)
+                                        == PipelineSabotage.producerId(log.group())
+                                && bytes.getShort(RecordBatchLayout.PRODUCER_EPOCH) < log.term());
     }
 
     private static ProduceCall answered(ProduceCall call, ProduceAnswer answer) {
@@ -86,7 +103,7 @@ public record LetterSabotage(GroupDirectory directory, PlantedBug bug, Life life
         }
     }
 
-    private enum Nobody implements ProduceAnswer {
+    enum Nobody implements ProduceAnswer {
         LISTENS;
 
         @Override

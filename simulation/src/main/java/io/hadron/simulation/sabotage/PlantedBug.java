@@ -116,7 +116,27 @@ public enum PlantedBug {
     /** The index of ids is empty after a restart. */
     FORGET_IDS("O1 O5"),
     /** A group is not told that it is ordered by key. */
-    KEY_NOT_LOOKED_AT("K1");
+    KEY_NOT_LOOKED_AT("K1"),
+    /** A new leader finds the head of a pipeline beyond the instances that were started. */
+    HEAD_APART_FROM_STARTS("W3"),
+    /** The outputs of a completion go out although its task is stale. */
+    STALE_COMPLETION_TAKEN("W1 W7"),
+    /** Outputs are sent when their record is written, before it is committed. */
+    OUTPUT_BEFORE_COMMIT("W1"),
+    /** A new leader repeats outputs in batches that their partition does not recognize. */
+    OTHER_BATCHES_AFTER_FAIL_OVER("W1"),
+    /** A stage does not wait for the last of its predecessors. */
+    FAN_IN_ONE_SHORT("W2"),
+    /** A new leader never hands out the stages that were ready before its term. */
+    READINESS_IN_MEMORY("W5"),
+    /** Tasks of old instances name the newest revision. */
+    NEW_GRAPH_FOR_OLD_INSTANCES("W4"),
+    /** The log is trimmed up to its snapshot, although open instances have inputs there. */
+    INPUTS_DELETED_EARLY("W5"),
+    /** A new leader ends all back-offs. */
+    BACK_OFF_FORGOTTEN("W8"),
+    /** Parked instances use up the limit on running ones. */
+    PARKED_COUNT_AS_RUNNING("W5");
 
     private final String promises;
 
@@ -135,11 +155,15 @@ public enum PlantedBug {
     }
 
     public boolean needsOutTable() {
-        return compareTo(DUPLICATE_ID_CONFIRMED_EARLY) >= 0;
+        return compareTo(DUPLICATE_ID_CONFIRMED_EARLY) >= 0 && !needsPipelines();
+    }
+
+    public boolean needsPipelines() {
+        return compareTo(HEAD_APART_FROM_STARTS) >= 0;
     }
 
     /** Whether the bug shows only in runs with transactions. */
     public boolean needsTransactions() {
-        return compareTo(HELD_BEFORE_COMMITTED) >= 0;
+        return compareTo(HELD_BEFORE_COMMITTED) >= 0 && !needsPipelines();
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 public final class Life {
 
     /** Wall time at which a run begins. Large enough that no clock shows a time before 1970. */
-    private static final long EPOCH_MS = 1_700_000_000_000L;
+    public static final long EPOCH_MS = 1_700_000_000_000L;
 
     private final Scheduler scheduler;
     private final Faults faults;

@@ -1,0 +1,279 @@
+package io.hadron.simulation.sabotage;
+
+import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.node.Partitions;
+import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.pipeline.ReportedOutput;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.AckLevel;
+import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.pipeline.OutputLane;
+import io.hadron.core.pipeline.PipelineEntry;
+import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.core.pipeline.Task;
+import io.hadron.core.pipeline.TaskDesk;
+import io.hadron.core.pipeline.Worker;
+import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
+import io.hadron.proto.batch.ProducerStamp;
+import io.hadron.proto.wire.TaskPush;
+import io.hadron.simulation.world.Life;
+import io.hadron.storage.memory.DiskView;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plants the bugs of pipelines in one process: between the drivers and their ports, or by decisions
+ * in the leader's machine that no driver makes.
+ */
+public final class PipelineSabotage {
+    /**
+     * The parts of a process that the bugs act on.
+     *
+     * @param input the control group of the pipeline's input
+     * @param disk everything that the process has written
+     * @param route sends a batch to a partition
+     */
+    public record Reach(
+            long input,
+            Partitions partitions,
+            Supplier<DiskView> disk,
+            BiConsumer<DeadLetterTarget, ProduceCall> route) {}
+
+    private static final int TICK_MS = 5;
+    private static final int SKIPPED = 3;
+
+    private final PlantedBug bug;
+    private final Life life;
+    private final Reach reach;
+    private final Set<OutputLane.Batch> sentEarly = new HashSet<>();
+    private @Nullable PipelineTerm known;
+
+    public PipelineSabotage(PlantedBug bug, Life life, Reach reach) {
+        this.bug = bug;
+        this.life = life;
+        this.reach = reach;
+        if (bug.needsPipelines()) {
+            life.after(TICK_MS, this::tick);
+        }
+    }
+
+    /** The pipeline at its leader. */
+    private record Led(
+            ConsumerController consumers, PipelineTerm term, ObjectId id, PipelineView view) {
+        PipelineMachine machine() {
+            return term.machine();
+        }
+    }
+
+    private @Nullable Led led() {
+        ConsumerController consumers = reach.partitions.consumersOf(reach.input);
+        PipelineTerm term = consumers == null ? null : consumers.pipelines();
+        if (consumers == null || term == null || term.machine().pipelines().isEmpty()) {
+            return null;
+        }
+        ObjectId id = term.machine().pipelines().iterator().next();
+        return new Led(consumers, term, id, Objects.requireNonNull(term.machine().view(id)));
+    }
+
+    /** Returns the header that a worker gets. */
+    public TaskPush pushed(TaskPush push) {
+        Led led = bug == PlantedBug.NEW_GRAPH_FOR_OLD_INSTANCES ? led() : null;
+        if (led == null) {
+            return push;
+        }
+        TaskPush.Builder changed = push.toBuilder();
+        changed.getShapesBuilderList()
+                .forEach(shape -> shape.setRevision(led.view.graph().revision()));
+        return changed.build();
+    }
+
+    /** Passes a worker's report to the leader. */
+    public void report(List<ReportedOutput> outputs, Runnable take) {
+        // A report with one output is never refused for its outputs, only as stale.
+        Led led = bug == PlantedBug.STALE_COMPLETION_TAKEN && outputs.size() == 1 ? led() : null;
+        long before = led == null ? 0 : completions(led);
+        take.run();
+        if (led != null && completions(led) == before) {
+            send(
+                    new DeadLetterTarget(led.consumers.partition().place().stream(), 0),
+                    List.of(outputs.getFirst().bytes()),
+                    ProducerStamp.NONE);
+        }
+    }
+
+    private static long completions(Led led) {
+        return led.view.stages(0).stream().mapToLong(PipelineView.Stage::done).sum();
+    }
+
+    private void tick() {
+        life.after(TICK_MS, this::tick);
+        StreamController partition = reach.partitions.partition(reach.input);
+        if (partition != null) {
+            partition.shard().execute(this::meddle);
+        }
+    }
+
+    private void meddle() {
+        Led led = led();
+        if (led == null) {
+            return;
+        }
+        boolean takeOver = !led.term.equals(known) && led.view.head() > 0;
+        known = led.term;
+        switch (bug) {
+            case OUTPUT_BEFORE_COMMIT ->
+                    led.machine().lanes().forEach(lane -> sendEarly(led.consumers.log(), lane));
+            case INPUTS_DELETED_EARLY -> trimToSnapshot(led.consumers.log());
+            case PARKED_COUNT_AS_RUNNING -> {
+                if (led.view.counts().running() == 0
+                        && led.view.counts().parked() >= led.view.graph().spec().maxParallel()) {
+                    led.machine().pause(led.id, true);
+                    led.term.queueFlush();
+                }
+            }
+            default -> {
+                if (takeOver) {
+                    forget(led);
+                    led.term.queueFlush();
+                }
+            }
+        }
+    }
+
+    /** Takes away from a new leader what it should have found in the log. */
+    private void forget(Led led) {
+        switch (bug) {
+            case HEAD_APART_FROM_STARTS -> {
+                long head = led.view.head();
+                // While there is no room, the driver has not begun to read from the head.
+                if (led.view.room() == 0
+                        && head + SKIPPED <= led.consumers.partition().log().committedEnd()) {
+                    led.machine()
+                            .start(
+                                    led.id,
+                                    head,
+                                    head + SKIPPED,
+                                    PipelineEntry.Reading.READ,
+                                    List.of(),
+                                    List.of(),
+                                    life.clockMs());
+                }
+            }
+            case READINESS_IN_MEMORY -> hideReady(led);
+            // A look at the stages ends the back-offs up to its time.
+            case BACK_OFF_FORGOTTEN -> {
+                var _ = led.view.stages(Long.MAX_VALUE);
+            }
+            default -> {}
+        }
+    }
+
+    /** Gives the ready stages to workers that do not exist, for longer than the run. */
+    private void hideReady(Led led) {
+        TaskDesk desk = led.machine().desk();
+        List<Worker> absent =
+                led.view.stages(0).stream()
+                        .map(stage ->
+                                Objects.requireNonNull(
+                                        desk.join(led.id, stage.name(), "nobody", 100)))
+                        .toList();
+        for (Task task : desk.offer(1_000, life.clockMs())) {
+            boolean _ = desk.extend(task.worker(), task.token(), Long.MAX_VALUE, life.clockMs());
+        }
+        absent.forEach(desk::drain);
+    }
+
+    private void trimToSnapshot(ReplicaLog log) {
+        byte[] head = reach.disk.get().state(log.group(), StoredKey.SNAPSHOT_END.bytes());
+        if (head != null) {
+            log.trim(Math.min(ByteBuffer.wrap(head).getLong(), log.committedEnd()));
+        }
+    }
+
+    /**
+     * Sends written batches with their true sequences. The partition then drops the driver's
+     * batches as repeats.
+     */
+    private void sendEarly(ReplicaLog log, OutputLane lane) {
+        for (OutputLane.Batch batch : lane.batches()) {
+            if (batch.epoch() != log.term()
+                    || batch.outputs().stream().anyMatch(output -> output.letter() != null)) {
+                return;
+            }
+            long offset = batch.outputs().getFirst().blob().logOffset();
+            ByteBuffer written =
+                    offset < log.committedEnd()
+                            ? null
+                            : reach.disk.get().batch(log.group(), offset);
+            if (written != null
+                    && BatchView.of(written, 0).leaderEpoch() == batch.epoch()
+                    && sentEarly.add(batch)) {
+                ByteBuffer record = ByteBuffer.wrap(value(written));
+                send(
+                        lane.target(),
+                        batch.outputs().stream().map(output -> output.blob().in(record)).toList(),
+                        new ProducerStamp(
+                                producerId(log.group()),
+                                (short) batch.epoch(),
+                                (int) batch.sequence()));
+            }
+        }
+    }
+
+    /** The id with which a consumer controller sends outputs. */
+    static long producerId(long controller) {
+        return 1L << 62 | controller << 31;
+    }
+
+    private static byte[] value(ByteBuffer single) {
+        BatchReader reader = BatchRecords.open(BatchView.of(single.slice(), 0));
+        reader.next();
+        return Objects.requireNonNull(reader.record().copyValue());
+    }
+
+    private void send(DeadLetterTarget target, List<ByteBuffer> outputs, ProducerStamp producer) {
+        long now = life.clockMs();
+        BatchBuilder builder = new BatchBuilder(new BatchCodec()).begin(ByteBuffer.allocate(4_000));
+        for (ByteBuffer output : outputs) {
+            boolean _ = builder.tryAppend(now, null, value(output), List.of());
+        }
+        Payload payload = new HeapPayload(builder.build(producer, Compression.NONE));
+        BatchInfo info =
+                producer.isPresent()
+                        ? BatchInfo.idempotent(
+                                outputs.size(),
+                                payload.size(),
+                                now,
+                                producer.producerId(),
+                                producer.epoch(),
+                                producer.baseSequence())
+                        : BatchInfo.plain(outputs.size(), payload.size(), now);
+        reach.route.accept(
+                target,
+                new ProduceCall(
+                        info,
+                        payload,
+                        AckLevel.MAJORITY,
+                        1_000,
+                        LetterSabotage.Nobody.LISTENS,
+                        () -> {}));
+    }
+}
