@@ -26,6 +26,10 @@ final class ResultTable {
             case SILENT_TERM_START -> options.withClients(1);
             // On a single node both logs are written together, which hides the bug.
             case REPORT_DEAD_LETTERS_EARLY -> options;
+            // One node is enough for these, and its runs are shorter.
+            case BACK_OFF_FORGOTTEN, PARKED_COUNT_AS_RUNNING -> options.withNodes(1);
+            // A leader must lose a record that it has written.
+            case OUTPUT_BEFORE_COMMIT -> options.withNodes(3);
             default -> bug.needsCluster() ? options : options.withNodes(1);
         };
     }

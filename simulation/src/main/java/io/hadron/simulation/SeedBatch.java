@@ -1,5 +1,6 @@
 package io.hadron.simulation;
 
+import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.world.CrashPoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class SeedBatch {
     private final LongAdder joined = new LongAdder();
     private final LongAdder left = new LongAdder();
     private final Set<CrashPoint> crashed = new TreeSet<>();
+    private final Set<String> reached = new TreeSet<>();
     private final long began = System.nanoTime();
     private final TreeMap<Long, SimulationResult> bad = new TreeMap<>();
     private final boolean keepsGoing;
@@ -111,6 +113,11 @@ final class SeedBatch {
         joined.add(result.figures().joined());
         left.add(result.figures().left());
         crashed.addAll(result.crashed());
+        for (Observation observation : result.history()) {
+            if (observation instanceof Observation.Reached rare) {
+                reached.add(rare.path());
+            }
+        }
         if (!result.isGood()) {
             bad.put(result.options().seed(), result);
         }
@@ -165,6 +172,11 @@ final class SeedBatch {
     /** The crash points at which a process died. */
     Set<CrashPoint> crashed() {
         return crashed;
+    }
+
+    /** The rare paths that any run has reached. */
+    Set<String> reached() {
+        return reached;
     }
 
     double seconds() {

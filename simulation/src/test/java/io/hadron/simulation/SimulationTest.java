@@ -86,6 +86,35 @@ class SimulationTest {
     }
 
     @Test
+    void everySeedWithAPipelineHoldsEveryPromise() {
+        int threads = Runtime.getRuntime().availableProcessors();
+        var batch =
+                SeedBatch.run(SimulationOptions.seed(FROM).withPipelines(), SEEDS / 20, threads);
+        assertThat(batch.allBad())
+                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
+                .isEmpty();
+        if (SEEDS >= 1_000) {
+            assertThat(batch.reached())
+                    .containsExactlyInAnyOrder(
+                            "delay ended",
+                            "leader with a trimmed log",
+                            "open transaction passed",
+                            "payloads moved",
+                            "state copied");
+        }
+    }
+
+    @Test
+    void aSeedWithAPipelineReplaysExactly() {
+        for (long seed = 1; seed <= 4; seed++) {
+            var options = SimulationOptions.seed(seed).withPipelines();
+            assertThat(Simulation.run(options).history())
+                    .as("seed %d", seed)
+                    .isEqualTo(Simulation.run(options).history());
+        }
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 1; seed <= 20; seed++) {
             var options =

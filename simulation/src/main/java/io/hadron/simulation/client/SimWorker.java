@@ -164,7 +164,7 @@ public final class SimWorker {
             } else if (misbehaves(0.04)) {
                 send(report(TaskReportKind.TASK_RETRY).setReason("failed"), List.of(), _ -> {});
             } else if (misbehaves(0.04)) {
-                int delayMs = dice.between(0, 1_500);
+                int delayMs = dice.between(0, dice.chance(0.5) ? 300 : 4_000);
                 around.history().add(new StageDelayed(id, task, delayMs, around.now()));
                 send(
                         report(TaskReportKind.TASK_RETRY).setDelayMs(delayMs),

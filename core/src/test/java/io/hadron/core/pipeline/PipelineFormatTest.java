@@ -1,0 +1,113 @@
+package io.hadron.core.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.PipelineEntry.Reading;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Logs and snapshots outlive the release that wrote them, so these bytes must never change. */
+class PipelineFormatTest {
+    private static final String RECORD =
+            """
+            700000002f6576656e7420306576656e7420316576656e7420326576656e7420336576656e742034
+            612e7820306576656e7420310101e807ac020207036e2f70010102696e0103742e2a030105666972
+            737405000201610000010178056e2f6f7574904e0364e8070162000103612e7800904e0364e80700
+            00e80703070207036e2f70020102696e0103742e2a03010566697273740500020161000001017805
+            6e2f6f7574904e0364e8070162000103612e7800904e0364e8070000e8070407e80700010001000a
+            000000070407e80701020001000a000000070407e80702030001000002b00900070407e807030400
+            010000000000070407e807040500010000000001070407e807050801000507b009b00906070001b0
+            09017707070001b00905010301050903015006070201b009017708070201b00905026e6fa8140207
+            036e2f70030102696e0103742e2a030105666972737405036f75740201610000010178056e2f6f75
+            74904e0364e8070162000103612e7800904e0364e807030100b00906070301b009017708070301b0
+            0905026e6f010a01070400b009026d650c07010b0701
+            """;
+    private static final String SNAPSHOT =
+            """
+            0101b009a60301ac0201000001030100056e2f6f757402010101000100150700036e2f7007030001
+            0001010001610100026e6f01070208010301050001010001050802020102696e0103742e2a030105
+            666972737405000201610000010178056e2f6f7574904e0364e8070162000103612e7800904e0364
+            e807030102696e0103742e2a030105666972737405036f75740201610000010178056e2f6f757490
+            4e0364e8070162000103612e7800904e0364e8070102000002030200001507070100e807b0090000
+            00000290030101010500017704900306010100000001040200001c07060100e807b0090100000002
+            0002010000060038746865206576656e74206973206c6172676572207468616e2031204d69423b20
+            69742063616e206f6e6c792062652063616e63656c6c656490030400000000026d65060300020a00
+            0007030100e80700000101000100030101b009050150002305019003000001000601900300010105
+            050601020a002807000100e8070000010001000000020200000e07030102e8070000000190030001
+            01940a0500019003010101050504
+            """;
+
+    /** Decides every kind of entry in one record, and leaves instances in several phases. */
+    private static Rig played() {
+        Rig rig = new Rig(3, Ordering.KEY, 5);
+        rig.machine.remove(Rig.ID);
+        rig.define(3, Ordering.KEY, 5, false, Rig.CHAIN);
+        rig.join("a", 5);
+        rig.start(5);
+        rig.start(5);
+        rig.start(0, 2, 1_200, false);
+        rig.start(0);
+        rig.start(0, 0, 0, true);
+        rig.machine.start(Rig.ID, 5, 8, Reading.UNDECIDED, List.of(), List.of(), rig.now);
+        rig.now = 1_200;
+        rig.machine.wake(rig.now);
+        List<Task> tasks = rig.machine.desk().offer(10, rig.now);
+        rig.complete(tasks.get(0));
+        rig.machine.placed(rig.machine.lanes().getFirst(), 40);
+        rig.fail(tasks.get(1), TaskDesk.BACK_OFF);
+        rig.define(3, Ordering.KEY, 5, true, Rig.CHAIN);
+        rig.fail(tasks.get(2), TaskDesk.GIVE_UP);
+        rig.order(Order.CANCEL, 4, "");
+        rig.machine.move(
+                new PipelineMachine.Move(Rig.ID, 1, List.of(rig.instance(1).root())),
+                List.of(Rig.bytes("event 1")));
+        rig.machine.pause(Rig.ID, true);
+        rig.seal();
+        return rig;
+    }
+
+    private static ByteBuffer bytes(String hex) {
+        return ByteBuffer.wrap(HexFormat.of().parseHex(hex.replace("\n", "")));
+    }
+
+    @Test
+    void theRecordHasEveryKindOfEntry() {
+        assertThat(
+                        PipelineRecords.entries(bytes(RECORD)).stream()
+                                .<Class<?>>map(Object::getClass)
+                                .distinct()
+                                .toList())
+                .containsExactlyInAnyOrder(PipelineEntry.class.getPermittedSubclasses());
+    }
+
+    @Test
+    void aLeaderWritesTheseBytes() {
+        Rig rig = played();
+        assertThat(rig.log).containsExactly(bytes(RECORD));
+        assertThat(rig.machine.snapshot()).isEqualTo(bytes(SNAPSHOT).array());
+    }
+
+    @Test
+    void theStoredBytesGiveTheSameState() {
+        PipelineMachine replayed = PipelineMachine.create();
+        replayed.replay(bytes(RECORD), 0);
+        assertThat(replayed.snapshot()).isEqualTo(bytes(SNAPSHOT).array());
+        assertThat(PipelineMachine.restore(bytes(SNAPSHOT)).snapshot())
+                .isEqualTo(bytes(SNAPSHOT).array());
+    }
+
+    @Test
+    void aSnapshotThatIsCutShortIsRefused() {
+        for (int length = 0; length < bytes(SNAPSHOT).remaining(); length++) {
+            ByteBuffer part = bytes(SNAPSHOT).limit(length);
+            assertThatThrownBy(() -> PipelineMachine.restore(part))
+                    .isInstanceOf(MalformedConsumerDataException.class);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.hadron.core.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.hadron.core.model.Ordering;
+import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.PipelineMachine.Move;
+import io.hadron.core.pipeline.PipelineMachine.Refusal;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The limits of a pipeline, and what a new leader takes over. */
+class PipelineMachineTest {
+    private final Rig rig = new Rig(2, Ordering.KEY, 2);
+
+    @Test
+    void aStageGetsTheEventAndTheOutputsThatItNames() {
+        rig.join("a", 1);
+        rig.join("b", 1);
+        rig.start(0);
+        assertThat(rig.complete(rig.offer().getFirst())).isTrue();
+        Task second = rig.offer().getFirst();
+        assertThat(second.inputs()).extracting(rig::read).containsExactly("event 0", "a.x 0");
+        assertThat(rig.complete(second)).isTrue();
+        assertThat(rig.complete(second)).as("a second completion").isFalse();
+        assertThat(rig.phases()).containsExactly(Phase.DONE);
+    }
+
+    @Test
+    void anEventThatHasPassedTooManyPipelinesIsParkedUntilARetry() {
+        rig.join("a", 5);
+        rig.start(0, PipelineLimits.HOPS - 1, 0, false);
+        long looping = rig.start(0, PipelineLimits.HOPS, 0, false);
+        assertThat(rig.phases()).containsExactly(Phase.RUNNING, Phase.PARKED);
+        assertThat(rig.order(Order.RETRY, looping, "")).isNull();
+        rig.offer().forEach(rig::complete);
+        assertThat(rig.machine.lanes().getFirst().batches())
+                .flatExtracting(OutputLane.Batch::outputs)
+                .extracting(Output::hops)
+                .containsExactly(PipelineLimits.HOPS, 1);
+    }
+
+    @Test
+    void anOversizeEventCanOnlyBeCancelled() {
+        rig.join("a", 5);
+        long large = rig.start(5, 0, 0, true);
+        rig.start(5);
+        assertThat(rig.offer()).isEmpty();
+        assertThat(rig.order(Order.RETRY, large, "")).isEqualTo(Refusal.TRUNCATED);
+        assertThat(rig.order(Order.CANCEL, large, "")).isNull();
+        assertThat(rig.order(Order.RERUN, large, "")).isEqualTo(Refusal.TRUNCATED);
+        assertThat(rig.phases()).containsExactly(Phase.CANCELLED, Phase.RUNNING);
+    }
+
+    @Test
+    void maxParallelIgnoresParkedInstancesAndThoseBehindThem() {
+        rig.join("a", 5);
+        rig.start(5);
+        rig.fail(rig.offer().getFirst(), TaskDesk.GIVE_UP);
+        rig.start(5);
+        rig.start(5);
+        assertThat(rig.view().room()).isEqualTo(2);
+        rig.start(7);
+        rig.start(9);
+        assertThat(rig.view().room()).isZero();
+        rig.order(Order.RETRY, 0, "");
+        assertThat(rig.phases())
+                .containsExactly(
+                        Phase.QUEUED,
+                        Phase.BEHIND_KEY,
+                        Phase.BEHIND_KEY,
+                        Phase.RUNNING,
+                        Phase.RUNNING);
+    }
+
+    @Test
+    void anIdleWorkerGetsATaskThatAnotherHasNotTaken() {
+        rig.join("a", 5);
+        rig.start(0);
+        rig.start(0);
+        List<Task> first = rig.offer();
+        rig.machine.desk().take(first.getFirst().worker(), first.getFirst().token(), rig.now);
+        Worker idle = rig.join("a", 5);
+        rig.now += 1_999;
+        assertThat(rig.offer()).isEmpty();
+        rig.now += 1;
+        assertThat(rig.offer())
+                .extracting(Task::worker, Task::offset, Task::attempt)
+                .containsExactly(tuple(idle, 1L, 1));
+        assertThat(rig.complete(first.getLast())).as("the stolen task").isFalse();
+        assertThat(rig.complete(first.getFirst())).as("the taken task").isTrue();
+    }
+
+    @Test
+    void aCompletionAfterTheTimeLimitHasNoOutputs() {
+        rig.join("a", 5);
+        rig.start(0);
+        Task late = rig.offer().getFirst();
+        rig.machine.desk().take(late.worker(), late.token(), rig.now);
+        rig.now += Rig.TIMEOUT_MS;
+        rig.machine.desk().expire(rig.now);
+        assertThat(rig.complete(late)).isFalse();
+        assertThat(rig.machine.hasOutputs()).isFalse();
+    }
+
+    @Test
+    void theHistoryKeepsTheInstancesThatEndedLast() {
+        for (int i = 0; i < 3; i++) {
+            rig.start(0);
+            rig.seal();
+        }
+        List.of(2L, 0L, 1L).forEach(offset -> rig.order(Order.CANCEL, offset, ""));
+        assertThat(rig.view().instances(0, false))
+                .extracting(InstanceView::offset)
+                .containsExactly(0L, 1L);
+        assertThat(rig.order(Order.RERUN, 2, "")).isEqualTo(Refusal.UNKNOWN_INSTANCE);
+        rig.define(2, Ordering.KEY, 0, false, Rig.CHAIN);
+        assertThat(rig.machine.neededFrom()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void aNewLeaderKeepsBackOffsAndFailsRunningAttempts() {
+        rig.join("a", 5);
+        rig.start(0);
+        rig.start(0);
+        List<Task> tasks = rig.offer();
+        rig.fail(tasks.getFirst(), 500);
+        rig.machine.desk().take(tasks.getLast().worker(), tasks.getLast().token(), rig.now);
+        rig.failOver();
+        rig.join("a", 5);
+        assertThat(rig.offer())
+                .extracting(Task::offset, Task::attempt)
+                .containsExactly(tuple(1L, 2));
+        rig.now += 500;
+        assertThat(rig.offer())
+                .extracting(Task::offset, Task::attempt)
+                .containsExactly(tuple(0L, 2));
+    }
+
+    @Test
+    void aNewLeaderSendsTheSameBatchesAndBeginsAnotherEpoch() {
+        rig.define(9, Ordering.NONE, 0, false, Rig.CHAIN);
+        rig.join("a", 5);
+        rig.start(0);
+        rig.start(0);
+        rig.offer().forEach(rig::complete);
+        rig.start(0);
+        rig.offer().forEach(rig::complete);
+        rig.failOver();
+        rig.join("a", 5);
+        rig.start(0);
+        rig.offer().forEach(rig::complete);
+        assertThat(rig.machine.lanes().getFirst().batches())
+                .extracting(
+                        OutputLane.Batch::epoch,
+                        OutputLane.Batch::sequence,
+                        batch -> batch.outputs().size())
+                .containsExactly(tuple(1, 0L, 2), tuple(1, 2L, 1), tuple(2, 0L, 1));
+    }
+
+    @Test
+    void thePayloadsOfAnOldInstanceMoveSoThatTheLogCanBeTrimmed() {
+        rig.join("a", 1);
+        rig.start(0);
+        rig.complete(rig.offer().getFirst());
+        rig.placeAll();
+        assertThat(rig.machine.toMove(10_000, 10)).isEmpty();
+        rig.machine.passed(20_000);
+        Move move = rig.machine.toMove(10_000, 10).getFirst();
+        List<ByteBuffer> bytes = move.blobs().stream().map(rig::read).map(Rig::bytes).toList();
+        assertThat(rig.machine.neededFrom()).isZero();
+        rig.machine.move(move, bytes);
+        rig.seal();
+        assertThat(rig.machine.neededFrom()).isEqualTo(rig.log.size() - 1);
+        rig.machine.move(move, bytes);
+        assertThat(rig.machine.openBytes()).as("an outdated move").isZero();
+        rig.failOver();
+        rig.join("b", 1);
+        assertThat(rig.offer().getFirst().inputs())
+                .extracting(rig::read)
+                .containsExactly("event 0", "a.x 0");
+    }
+}

@@ -1,0 +1,204 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.Backoff;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.StartPosition;
+import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.PipelineEntry.Reading;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A leading machine with a log in memory. */
+final class Rig {
+    static final ObjectId ID = new ObjectId(7);
+    static final DeadLetterTarget TARGET = new DeadLetterTarget(new ObjectId(3), 1);
+    static final long TIMEOUT_MS = 10_000;
+
+    /** The first stage has an output, which the second one needs. */
+    static final List<StageSpec> CHAIN =
+            List.of(stage("a", List.of(), "x"), stage("b", List.of("a.x")));
+
+    final List<ByteBuffer> log = new ArrayList<>();
+    PipelineMachine machine = PipelineMachine.create();
+    long now = 1_000;
+    private long term = 1;
+    private long revision;
+
+    Rig() {
+        machine.lead(term, 0, 300, now);
+    }
+
+    Rig(int maxParallel, Ordering ordering, int history) {
+        this();
+        define(maxParallel, ordering, history, false, CHAIN);
+    }
+
+    static StageSpec stage(String name, List<String> inputs, String... outputs) {
+        return new StageSpec(
+                name,
+                List.of(),
+                inputs.stream().map(StageSpec.Dependency::parse).toList(),
+                Stream.of(outputs)
+                        .map(output -> new StageSpec.Output(output, QualifiedName.parse("n/out")))
+                        .toList(),
+                Duration.ofMillis(TIMEOUT_MS),
+                3,
+                new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1)));
+    }
+
+    static ByteBuffer bytes(String text) {
+        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void define(
+            int maxParallel,
+            Ordering ordering,
+            int history,
+            boolean letters,
+            List<StageSpec> stages) {
+        var spec =
+                new PipelineSpec(
+                        new ObjectName("in"),
+                        List.of("t.*"),
+                        maxParallel,
+                        ordering,
+                        new StartPosition.First(),
+                        history,
+                        letters ? new ObjectName("out") : null,
+                        stages);
+        machine.define(
+                new PipelineInfo(
+                        new ObjectMeta(ID, ++revision, Labels.NONE, null, 0, 0),
+                        QualifiedName.parse("n/p"),
+                        new ObjectId(2),
+                        spec),
+                letters ? TARGET : null,
+                0,
+                now);
+    }
+
+    PipelineView view() {
+        return Objects.requireNonNull(machine.view(ID));
+    }
+
+    InstanceView instance(long offset) {
+        return Objects.requireNonNull(view().instance(offset));
+    }
+
+    List<Phase> phases() {
+        return view().instances(0, false).map(InstanceView::phase).toList();
+    }
+
+    long start(long key) {
+        return start(key, 0, 0, false);
+    }
+
+    /** Starts an instance at the head, and returns its offset. */
+    long start(long key, int hops, long dueMs, boolean truncated) {
+        long offset = view().head();
+        ByteBuffer event = bytes("event " + offset);
+        machine.start(
+                ID,
+                offset,
+                offset + 1,
+                Reading.READ,
+                List.of(new InputEvent(offset, key, hops, dueMs, truncated, event.remaining())),
+                List.of(event),
+                now);
+        return offset;
+    }
+
+    Worker join(String stage, int window) {
+        return Objects.requireNonNull(machine.desk().join(ID, stage, "w", window));
+    }
+
+    /** Returns the new tasks, whose inputs are in the log. */
+    List<Task> offer() {
+        List<Task> tasks = machine.desk().offer(100, now);
+        seal();
+        return tasks;
+    }
+
+    /** The bytes of an output name its instance, stage and name. */
+    boolean complete(Task task) {
+        List<ByteBuffer> outputs =
+                task.spec().outputs().stream()
+                        .map(output ->
+                                bytes(
+                                        task.spec().name()
+                                                + "."
+                                                + output.name()
+                                                + " "
+                                                + task.offset()))
+                        .toList();
+        return machine.desk()
+                .complete(
+                        task.worker(),
+                        task.token(),
+                        5,
+                        Collections.nCopies(outputs.size(), TARGET),
+                        outputs,
+                        now);
+    }
+
+    boolean fail(Task task, long delayMs) {
+        return machine.desk().fail(task.worker(), task.token(), 5, "no", delayMs, now);
+    }
+
+    PipelineMachine.@Nullable Refusal order(Order order, long offset, String stage) {
+        return machine.order(order, ID, offset, stage, "me", now);
+    }
+
+    void placeAll() {
+        seal();
+        while (machine.hasOutputs()) {
+            machine.placed(machine.lanes().getFirst(), 40);
+        }
+        seal();
+    }
+
+    void seal() {
+        if (machine.openBytes() > 0) {
+            log.add(ByteBuffer.wrap(machine.seal(log.size())));
+        }
+    }
+
+    String read(Blob blob) {
+        return StandardCharsets.UTF_8.decode(blob.in(log.get((int) blob.logOffset()))).toString();
+    }
+
+    /** Replays the log from an offset on. */
+    PipelineMachine replay(PipelineMachine follower, int from) {
+        for (int offset = from; offset < log.size(); offset++) {
+            follower.replay(log.get(offset).duplicate(), offset);
+        }
+        return follower;
+    }
+
+    /** Lets another machine lead. The open record is lost. */
+    void takeOver(PipelineMachine follower) {
+        machine = follower;
+        machine.lead(++term, Long.MAX_VALUE, 300, now);
+    }
+
+    void failOver() {
+        seal();
+        takeOver(replay(PipelineMachine.create(), 0));
+    }
+}
