@@ -37,8 +37,10 @@ import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.history.Rule;
 import io.hadron.simulation.history.Violation;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.world.Crash;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Life;
+import io.hadron.simulation.world.Mixture;
 import io.hadron.simulation.world.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +77,7 @@ final class PipelineRun {
             Surroundings around,
             Dice dice,
             PlantedBug bug,
-            long skewMs) {
+            Mixture mixture) {
         this.cluster = cluster;
         this.scheduler = scheduler;
         this.history = history;
@@ -98,8 +100,13 @@ final class PipelineRun {
         for (int i = dice.between(1, 2); i > 0; i--) {
             // A delay follows the wall clock. With a wrong clock it would outlast the run.
             sources.add(
-                    new SimEventSource(around.forClient(), setup, "source" + i, skewMs <= 1_000));
+                    new SimEventSource(
+                            around.forClient(),
+                            setup,
+                            "source" + i,
+                            mixture.control().skewMs() <= 1_000));
         }
+        double poison = dice.pick(List.of(0.0, 0.0, 0.03, 0.1));
         for (String stage : PipelineGraphs.STAGES) {
             for (int i = dice.between(1, 2); i > 0; i--) {
                 workers.add(
@@ -111,17 +118,30 @@ final class PipelineRun {
                                         .setStage(stage)
                                         .setWorker(stage + i)
                                         .setWindow(dice.between(2, 8))
-                                        .build()));
+                                        .build(),
+                                stage.equals("left") ? poison : 0));
             }
         }
         if (dice.chance(0.5)) {
             SimSubscription.watch(around.forClient(), setup.input(), setup.watchers(), false);
         }
         if (dice.chance(0.6)) {
-            nowAndThen(2_500, () -> apply(dice.between(0, PipelineGraphs.SHAPES - 1)));
+            nowAndThen(5_000, () -> apply(dice.between(0, PipelineGraphs.SHAPES - 1)));
         }
         if (dice.chance(0.4)) {
             nowAndThen(800, this::trimInput);
+        }
+        if (mixture.deaths().kills() > 0) {
+            nowAndThen(1_500, this::killBusyLeader);
+        }
+    }
+
+    /** Random deaths seldom meet an output that is on its way. */
+    private void killBusyLeader() {
+        Broker leader = cluster.leader(setup.consumers());
+        PipelineView view = view(consumers());
+        if (leader != null && view != null && view.unplaced() > 0) {
+            leader.life().end(new Crash(Crash.Kind.PROCESS, "kill"));
         }
     }
 
@@ -241,6 +261,7 @@ final class PipelineRun {
     }
 
     void retryParked() {
+        workers.forEach(SimWorker::recover);
         operator.retryParked();
     }
 

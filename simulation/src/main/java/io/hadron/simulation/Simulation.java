@@ -45,6 +45,12 @@ public final class Simulation {
     private static final int LAST_REPLIES_MS = 2_000;
     private static final int DEEP_CHECK_EVERY = 256;
 
+    /**
+     * An instance needs many steps. With the usual density of faults, most instances would run only
+     * after healing.
+     */
+    private static final int PIPELINE_STRETCH = 3;
+
     private final SimulationOptions options;
     private final Scheduler scheduler = new Scheduler();
     private final History history = new History();
@@ -83,8 +89,7 @@ public final class Simulation {
                                 || mixture.size().turnover() > 0)
                         && options.bug() == PlantedBug.NONE;
         this.steward = new Steward(cluster, scheduler, dice.split(), options.bug(), balances);
-        this.nemesis =
-                new Nemesis(cluster, steward, scheduler, faults, dice.split(), options.faultyMs());
+        this.nemesis = new Nemesis(cluster, steward, scheduler, faults, dice.split(), faultyMs());
     }
 
     /** Runs to the end, or to the first broken invariant. */
@@ -95,7 +100,7 @@ public final class Simulation {
     private SimulationResult run() {
         try {
             openClients();
-            runUntil(options.faultyMs());
+            runUntil(faultyMs());
             heal();
             finish();
         } catch (ContradictionException e) {
@@ -127,8 +132,14 @@ public final class Simulation {
                 observations);
     }
 
+    private long faultyMs() {
+        return options.load() == Load.PIPELINES
+                ? PIPELINE_STRETCH * options.faultyMs()
+                : options.faultyMs();
+    }
+
     private int count(int most) {
-        int drawn = dice.between(1, most);
+        int drawn = options.load() == Load.PIPELINES ? 1 : dice.between(1, most);
         return options.clients() == 0 ? drawn : Math.min(drawn, options.clients());
     }
 
@@ -162,7 +173,7 @@ public final class Simulation {
                             around,
                             dice.split(),
                             options.bug(),
-                            faults.mixture().control().skewMs());
+                            faults.mixture());
         }
         if (options.load() == Load.OUT_TABLE) {
             table =

@@ -44,12 +44,15 @@ public final class SimWorker {
     private long signedMs;
     private long pausedUntil;
     private int reports;
+    private double poison;
     private boolean behaving;
 
     /**
      * @param request names the stage, and a worker that is unique in the run
+     * @param poison the share of events that the worker rejects until it recovers
      */
-    public SimWorker(Surroundings around, long partition, StageOpenRequest request) {
+    public SimWorker(Surroundings around, long partition, StageOpenRequest request, double poison) {
+        this.poison = poison;
         this.around = around;
         this.dice = around.dice();
         this.partition = partition;
@@ -62,6 +65,10 @@ public final class SimWorker {
 
     public void behave() {
         behaving = true;
+    }
+
+    public void recover() {
+        poison = 0;
     }
 
     private boolean misbehaves(double probability) {
@@ -159,7 +166,8 @@ public final class SimWorker {
         private void end() {
             if (misbehaves(0.01)) {
                 from.cut();
-            } else if (misbehaves(0.02)) {
+            } else if (misbehaves(0.02)
+                    || Math.floorMod(37 * task.event().hashCode(), 100) < 100 * poison) {
                 send(report(TaskReportKind.TASK_REJECT).setReason("broken"), List.of(), _ -> {});
             } else if (misbehaves(0.04)) {
                 send(report(TaskReportKind.TASK_RETRY).setReason("failed"), List.of(), _ -> {});

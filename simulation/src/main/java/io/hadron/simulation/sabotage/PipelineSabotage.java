@@ -143,11 +143,14 @@ public final class PipelineSabotage {
                     led.machine().lanes().forEach(lane -> sendEarly(led.consumers.log(), lane));
             case INPUTS_DELETED_EARLY -> trimToSnapshot(led.consumers.log());
             case PARKED_COUNT_AS_RUNNING -> {
-                if (led.view.counts().running() == 0
-                        && led.view.counts().parked() >= led.view.graph().spec().maxParallel()) {
-                    led.machine().pause(led.id, true);
-                    led.term.queueFlush();
-                }
+                PipelineView.Counts counts = led.view.counts();
+                led.machine()
+                        .pause(
+                                led.id,
+                                counts.running() == 0
+                                        && counts.parked()
+                                                >= led.view.graph().spec().maxParallel());
+                led.term.queueFlush();
             }
             default -> {
                 if (takeOver) {
