@@ -12,6 +12,7 @@ import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.pipeline.InstanceView;
@@ -54,6 +55,8 @@ import org.jspecify.annotations.Nullable;
 final class PipelineRun {
     private static final String INSTANCE =
             ReservedHeaders.INSTANCE + "=" + PipelineSetup.PIPELINE + "/0/";
+
+    private static final QualifiedName NEIGHBOUR = QualifiedName.parse("simulated/neighbour");
 
     private final Cluster cluster;
     private final Scheduler scheduler;
@@ -134,6 +137,33 @@ final class PipelineRun {
         if (mixture.deaths().kills() > 0) {
             nowAndThen(1_500, this::killBusyLeader);
         }
+        if (dice.chance(0.3)) {
+            nowAndThen(4_000, this::toggleNeighbour);
+        }
+    }
+
+    /**
+     * Creates or deletes a pipeline without workers. It shares log records with the checked one,
+     * and must not disturb it.
+     */
+    private void toggleNeighbour() {
+        SimCrc crc = cluster.port().crc();
+        var wish =
+                new DesiredObject.DesiredPipeline(
+                        NEIGHBOUR, Labels.NONE, graphs.spec(0, false), Origin.NONE);
+        List<ObjectRef> refs = List.of(wish.ref());
+        change(
+                crc.state().pipeline(NEIGHBOUR) == null
+                        ? ChangeSet.apply("", List.of(wish), ChangeSet.Options.NONE)
+                        : ChangeSet.deletion("", refs, ChangeSet.Options.NONE.allowing(refs)));
+    }
+
+    private void change(ChangeSet changes) {
+        MetadataOutcome outcome =
+                cluster.port().crc().apply(MetadataCommand.ApplyChangeSet.of(changes, 0));
+        if (outcome instanceof MetadataOutcome.Rejected) {
+            throw new IllegalStateException("a pipeline was refused: " + outcome);
+        }
     }
 
     /** Random deaths seldom meet an output that is on its way. */
@@ -164,16 +194,8 @@ final class PipelineRun {
                         Labels.NONE,
                         graphs.spec(shape, bug == PlantedBug.FAN_IN_ONE_SHORT),
                         Origin.NONE);
-        MetadataOutcome outcome =
-                crc.apply(
-                        MetadataCommand.ApplyChangeSet.of(
-                                ChangeSet.apply("", List.of(wish), ChangeSet.Options.NONE), 0));
-        PipelineInfo info =
-                crc.state().pipelines().stream()
-                        .filter(each -> each.spec().equals(wish.spec()))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new IllegalStateException("the pipeline was refused: " + outcome));
+        change(ChangeSet.apply("", List.of(wish), ChangeSet.Options.NONE));
+        PipelineInfo info = Objects.requireNonNull(crc.state().pipeline(PipelineSetup.PIPELINE));
         history.add(graphs.revised(info.meta().revision(), shape));
         return info;
     }

@@ -100,6 +100,7 @@ class SimulationTest {
                             "leader with a trimmed log",
                             "open transaction passed",
                             "payloads moved",
+                            "pipeline deleted",
                             "state copied");
         }
     }

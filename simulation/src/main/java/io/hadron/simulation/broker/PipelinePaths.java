@@ -40,6 +40,8 @@ record PipelinePaths(boolean watched, History history) {
         for (PipelineEntry entry : PipelineRecords.entries(record)) {
             if (entry instanceof PipelineEntry.Moved) {
                 reached("payloads moved");
+            } else if (entry instanceof PipelineEntry.Removed) {
+                reached("pipeline deleted");
             } else if (entry instanceof PipelineEntry.Woken) {
                 reached("delay ended");
             } else if (entry instanceof PipelineEntry.Started started
