@@ -106,6 +106,15 @@ class PipelineMachineTest {
     }
 
     @Test
+    void aRerunDoesNotWaitForTheDelayOfItsEvent() {
+        long delayed = rig.start(0, 0, rig.now + 60_000, false);
+        assertThat(rig.phases()).containsExactly(Phase.DELAYED);
+        rig.order(Order.CANCEL, delayed, "");
+        rig.order(Order.RERUN, delayed, "");
+        assertThat(rig.phases()).containsExactly(Phase.RUNNING);
+    }
+
+    @Test
     void theHistoryKeepsTheInstancesThatEndedLast() {
         for (int i = 0; i < 3; i++) {
             rig.start(0);

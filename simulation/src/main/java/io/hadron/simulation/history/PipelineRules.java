@@ -220,8 +220,10 @@ final class PipelineRules {
                 task.event().equals(event.value()),
                 Rule.W2_TRUE_INPUTS,
                 () -> task + " lacks " + event);
+        // A rerun begins at once, even if the instance was cancelled during its delay.
         require(
-                task.time() >= event.due() - tolerance.skew() - tolerance.delay(),
+                task.step().run() > 1
+                        || task.time() >= event.due() - tolerance.skew() - tolerance.delay(),
                 Rule.W8_DELAYS,
                 () -> task + " came before the time of " + event);
         Map<String, String> outputs = new HashMap<>();
