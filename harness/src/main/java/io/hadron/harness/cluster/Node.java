@@ -77,6 +77,16 @@ public interface Node extends Holder {
      */
     void reboot() throws IOException;
 
+    /** Sets the largest heap for the node's next starts. */
+    default void heap(int mib) {
+        throw new UnsupportedOperationException("containers have the heap of their image");
+    }
+
+    /** Collects the node's garbage, and returns the bytes that stay on its heap. */
+    default long liveHeap() throws IOException, InterruptedException {
+        throw new UnsupportedOperationException("the heap of a container cannot be measured");
+    }
+
     boolean isAlive();
 
     /** Returns the node's output since its last start. */

@@ -38,6 +38,7 @@ final class NodeProcess implements Node {
     private final Map<String, String> settings = new ConcurrentSkipListMap<>();
     private List<String> prefix = List.of();
     private volatile String installed = "";
+    private volatile String heapFlag = "";
     private final Deque<String> log = new ArrayDeque<>();
     private volatile @Nullable Process process;
     private CountDownLatch readyOrOver = new CountDownLatch(1);
@@ -127,8 +128,24 @@ final class NodeProcess implements Node {
         return words;
     }
 
-    private static List<String> flags() {
-        return List.of(setting("HADRON_NODE_JVM", SMALL_JVM).split(" +"));
+    private List<String> flags() {
+        return List.of((setting("HADRON_NODE_JVM", SMALL_JVM) + heapFlag).split(" +"));
+    }
+
+    @Override
+    public void heap(int mib) {
+        heapFlag = " -Xmx" + mib + "m";
+    }
+
+    @Override
+    public long liveHeap() throws IOException, InterruptedException {
+        // The histogram follows a full collection, and ends with the sum for all collectors alike.
+        String histogram =
+                Commands.run(
+                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                        Long.toString(current().pid()),
+                        "GC.class_histogram");
+        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 
     private String classPath() {

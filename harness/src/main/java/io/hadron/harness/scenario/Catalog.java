@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The list of all scenarios. */
 public final class Catalog {
     /** The scenarios of a short run, which take only seconds and find most failures. */
-    public static final List<String> SHORT = List.of("F06", "F26", "F61", "F76");
+    public static final List<String> SHORT = List.of("F06", "F26", "F61", "F76", "F80");
 
     /** The scenarios that also work in containers, since they only kill, suspend and stop nodes. */
     private static final Set<String> IN_CONTAINERS =
@@ -35,7 +35,8 @@ public final class Catalog {
         all.addAll(Upgrades.all());
         all.addAll(TransactionScenarios.all());
         all.addAll(OutTableScenarios.all());
-        all.sort(Comparator.comparing(Scenario::id));
+        all.addAll(PipelineScenarios.all());
+        all.sort(Comparator.comparingInt(scenario -> Integer.parseInt(scenario.id().substring(1))));
         return List.copyOf(all);
     }
 

@@ -61,12 +61,19 @@ public final class Lengths {
                     round("F76", 14, 0),
                     round("F78", 45, 75),
                     round("F79", 14, 0),
+                    round("F80", 2, 0),
+                    round("F81", 8, 0),
+                    round("F82", 12, 0),
+                    round("F83", 8, 0),
+                    round("F84", 30, 60),
                     round("F85", 27, 0),
                     round("F86", 4, 4),
                     round("F87", 10, 5),
                     round("F88", 11, 0),
                     round("F90", 60, 0),
-                    round("F91", 20, 0));
+                    round("F91", 20, 0),
+                    round("F100", 20, 100),
+                    round("F101", 10, 0));
 
     private Lengths() {}
 
