@@ -126,10 +126,11 @@ final class PipelineScenarios {
     }
 
     private static void killAll(Stage stage) throws Exception {
-        for (Node node : stage.cluster().nodes()) {
+        List<Node> alive = stage.cluster().nodes().stream().filter(Node::isAlive).toList();
+        for (Node node : alive) {
             node.pause();
         }
-        for (Node node : stage.cluster().nodes()) {
+        for (Node node : alive) {
             node.kill();
         }
     }
