@@ -4,7 +4,7 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.Shard;
 import io.hadron.core.consumer.ConsumerMachine;
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.storage.StoreOp;
 import java.io.ByteArrayOutputStream;

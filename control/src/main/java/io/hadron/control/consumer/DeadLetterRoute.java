@@ -1,7 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.stream.ProduceCall;
-import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.TargetPartition;
 
 /** Sends dead letters to their partition, whichever node leads it. Any thread. */
 public interface DeadLetterRoute {
@@ -9,11 +9,11 @@ public interface DeadLetterRoute {
      * Produces a copy to its partition. Takes over the call, and answers it once, on any thread.
      * Makes one attempt: the caller retries after a failure or an unknown outcome.
      */
-    void publish(DeadLetterTarget target, ProduceCall call);
+    void publish(TargetPartition target, ProduceCall call);
 
     /** Whether the target stream was deleted, so that no copy can be made. */
-    boolean isGone(DeadLetterTarget target);
+    boolean isGone(TargetPartition target);
 
     /** Whether the target stream deletes records by their timestamps. */
-    boolean deletesByAge(DeadLetterTarget target);
+    boolean deletesByAge(TargetPartition target);
 }

@@ -9,7 +9,6 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.consumer.SkipCause;
 import io.hadron.core.model.ControlGroup;
@@ -22,6 +21,7 @@ import io.hadron.core.model.Ordering;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.proto.ErrorCode;
 import java.util.Collection;
 import java.util.function.Consumer;
@@ -121,7 +121,7 @@ public final class GroupDefinitions implements GroupDirectory {
     /**
      * The partition that receives the dead letters: always the same one for each source partition.
      */
-    private static @Nullable DeadLetterTarget deadLetter(
+    private static @Nullable TargetPartition deadLetter(
             MetadataView view, GroupInfo group, PartitionPlace place) {
         if (group.spec().deadLetter() == null) {
             return null;
@@ -129,7 +129,7 @@ public final class GroupDefinitions implements GroupDirectory {
         StreamInfo target = view.stream(group.name().sibling(group.spec().deadLetter()));
         return target == null
                 ? null
-                : new DeadLetterTarget(target.id(), place.index() % target.spec().partitions());
+                : new TargetPartition(target.id(), place.index() % target.spec().partitions());
     }
 
     @Override
@@ -144,7 +144,7 @@ public final class GroupDefinitions implements GroupDirectory {
     }
 
     @Override
-    public void publish(DeadLetterTarget target, ProduceCall call) {
+    public void publish(TargetPartition target, ProduceCall call) {
         ControlGroup place = placeOf(target);
         StreamController local = partitions.partition(target.stream(), target.partition());
         if (place != null && !place.leader().equals(self)) {
@@ -163,7 +163,7 @@ public final class GroupDefinitions implements GroupDirectory {
         }
     }
 
-    private @Nullable ControlGroup placeOf(DeadLetterTarget target) {
+    private @Nullable ControlGroup placeOf(TargetPartition target) {
         return metadata.get().controlGroupsOf(ControlGroupKind.SPC, target.stream()).stream()
                 .filter(group -> group.partition() == target.partition())
                 .findFirst()
@@ -171,12 +171,12 @@ public final class GroupDefinitions implements GroupDirectory {
     }
 
     @Override
-    public boolean isGone(DeadLetterTarget target) {
+    public boolean isGone(TargetPartition target) {
         return metadata.get().stream(target.stream()) == null;
     }
 
     @Override
-    public boolean deletesByAge(DeadLetterTarget target) {
+    public boolean deletesByAge(TargetPartition target) {
         var stream = metadata.get().stream(target.stream());
         return stream != null && stream.spec().retention().time() != null;
     }

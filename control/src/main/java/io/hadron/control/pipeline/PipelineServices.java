@@ -4,7 +4,7 @@ import io.hadron.control.log.LogReader;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.stream.ProduceCall;
-import io.hadron.core.consumer.DeadLetterTarget;
+import io.hadron.core.model.TargetPartition;
 import java.time.InstantSource;
 import java.util.function.BiConsumer;
 
@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  * @param memory for log records that are kept between reads
  */
 public record PipelineServices(
-        BiConsumer<DeadLetterTarget, ProduceCall> route,
+        BiConsumer<TargetPartition, ProduceCall> route,
         LogReader reader,
         ReadMemory memory,
         TrafficObserver traffic,

@@ -6,13 +6,13 @@ import io.hadron.control.session.Session;
 import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.Task;
 import io.hadron.core.pipeline.Worker;
@@ -151,7 +151,7 @@ public final class PipelineTerm {
                     info,
                     stream == null
                             ? null
-                            : new DeadLetterTarget(
+                            : new TargetPartition(
                                     stream.id(),
                                     partition.place().index() % stream.spec().partitions()),
                     start,

@@ -2,10 +2,10 @@ package io.hadron.control.pipeline;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Session;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.PipelineEntry;
 import io.hadron.core.pipeline.PipelineLimits;
@@ -40,7 +40,7 @@ final class TaskReports {
     private final TaskDesk desk;
     private final List<Awaited> awaited = new ArrayList<>();
 
-    private record Completion(PipelineEntry.Ref ref, List<DeadLetterTarget> targets) {}
+    private record Completion(PipelineEntry.Ref ref, List<TargetPartition> targets) {}
 
     /** An answer that waits until outputs are in their streams. */
     private record Awaited(WorkerChannel from, List<Completion> completions, Runnable answer) {}
@@ -199,7 +199,7 @@ final class TaskReports {
         }
         List<StageSpec.Output> declared = held.spec().outputs();
         List<String> names = report.getOutputsList().stream().map(TaskOutput::getName).toList();
-        List<DeadLetterTarget> targets = new ArrayList<>(declared.size());
+        List<TargetPartition> targets = new ArrayList<>(declared.size());
         List<ByteBuffer> bytes = new ArrayList<>(declared.size());
         if (names.size() != declared.size()
                 || !declared.stream().allMatch(output -> names.contains(output.name()))) {
@@ -226,7 +226,7 @@ final class TaskReports {
                 worker, report.getToken(), report.getTookMs(), targets, bytes, writer.nowMs());
     }
 
-    private DeadLetterTarget target(
+    private TargetPartition target(
             TaskDesk.Held held, StageSpec.Output declared, TaskOutput head, ReportedOutput output)
             throws Refused {
         String what = "the output " + declared.name();
@@ -266,7 +266,7 @@ final class TaskReports {
                             + " has "
                             + partitions);
         }
-        return new DeadLetterTarget(
+        return new TargetPartition(
                 stream.id(),
                 head.hasPartition()
                         ? head.getPartition()

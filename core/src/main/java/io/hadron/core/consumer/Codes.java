@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.consumer.ConsumerEntry.ReturnCause;
 import io.hadron.core.consumer.ConsumerEntry.SettledKind;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Ending;
 
 /** Converts stored codes to enum constants. */

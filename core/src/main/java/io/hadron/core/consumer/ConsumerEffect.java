@@ -1,6 +1,7 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.util.List;
 
 /**
@@ -86,7 +87,7 @@ public sealed interface ConsumerEffect {
      * and value that says so, because the sequences must not have gaps.
      */
     record PublishDeadLetter(
-            ObjectId group, DeadLetterTarget target, DeadLetterId id, DeadLetterOrigin origin)
+            ObjectId group, TargetPartition target, DeadLetterId id, DeadLetterOrigin origin)
             implements ConsumerEffect {}
 
     /**

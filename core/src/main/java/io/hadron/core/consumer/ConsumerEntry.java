@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.model.Ending;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.util.List;
 
 /**
@@ -130,7 +131,7 @@ public sealed interface ConsumerEntry {
      */
     record GivenUpMessages(
             ObjectId group,
-            DeadLetterTarget target,
+            TargetPartition target,
             DeadLetterId first,
             DeadLetterOrigin.Cause cause,
             String reason,

@@ -14,7 +14,11 @@ import io.hadron.core.consumer.ConsumerEntry.Seeked;
 import io.hadron.core.consumer.ConsumerEntry.Settled;
 import io.hadron.core.consumer.ConsumerEntry.SettledItem;
 import io.hadron.core.consumer.ConsumerEntry.TermBegun;
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,13 +102,13 @@ public final class ConsumerEntryCodec {
             case DeadLetterFinished e -> {
                 out.writeByte(8);
                 out.writeNumber(e.group().value());
-                out.writeId(e.through());
+                FieldCodec.writeId(out, e.through());
                 out.writeFlag(e.published());
             }
             case OffsetsSkipped e -> {
                 out.writeByte(9);
                 out.writeNumber(e.group().value());
-                out.writeRanges(e.ranges());
+                FieldCodec.writeRanges(out, e.ranges());
             }
             case OffsetsTrimmed e -> {
                 out.writeByte(10);
@@ -124,14 +128,14 @@ public final class ConsumerEntryCodec {
             case ConsumerEntry.Parked e -> {
                 out.writeByte(13);
                 out.writeNumber(e.group().value());
-                out.writeRanges(e.ranges());
+                FieldCodec.writeRanges(out, e.ranges());
             }
             case ConsumerEntry.Locked e -> {
                 out.writeByte(14);
                 out.writeNumber(e.group().value());
                 out.writeNumber(e.transaction());
                 out.writeNumber(e.number());
-                out.writeRanges(e.ranges());
+                FieldCodec.writeRanges(out, e.ranges());
             }
             case ConsumerEntry.Unlocked e -> {
                 out.writeByte(15);
@@ -146,7 +150,7 @@ public final class ConsumerEntryCodec {
             case ConsumerEntry.DelaysEnded e -> {
                 out.writeByte(20);
                 out.writeNumber(e.group().value());
-                out.writeRanges(e.ranges());
+                FieldCodec.writeRanges(out, e.ranges());
             }
             case ConsumerEntry.DelayCancelled e -> {
                 out.writeByte(21);
@@ -156,7 +160,7 @@ public final class ConsumerEntryCodec {
             case ConsumerEntry.Unparked e -> {
                 out.writeByte(16);
                 out.writeNumber(e.group().value());
-                out.writeRanges(e.ranges());
+                FieldCodec.writeRanges(out, e.ranges());
             }
         }
     }
@@ -176,22 +180,25 @@ public final class ConsumerEntryCodec {
             case 5 -> readSettled(in);
             case 6 -> readReturned(in);
             case 7 -> readDeadLettering(in);
-            case 8 -> new DeadLetterFinished(in.readObject(), in.readId(), in.readFlag());
-            case 9 -> new OffsetsSkipped(in.readObject(), in.readRanges());
+            case 8 -> new DeadLetterFinished(in.readObject(), FieldCodec.readId(in), in.readFlag());
+            case 9 -> new OffsetsSkipped(in.readObject(), FieldCodec.readRanges(in));
             case 10 -> new OffsetsTrimmed(in.readNumber());
             case 11 -> new Seeked(in.readObject(), in.readNumber(), in.readNumber());
             case 12 -> new PauseChanged(in.readObject(), in.readFlag());
-            case 13 -> new ConsumerEntry.Parked(in.readObject(), in.readRanges());
+            case 13 -> new ConsumerEntry.Parked(in.readObject(), FieldCodec.readRanges(in));
             case 14 ->
                     new ConsumerEntry.Locked(
-                            in.readObject(), in.readNumber(), in.readNumber(), in.readRanges());
+                            in.readObject(),
+                            in.readNumber(),
+                            in.readNumber(),
+                            FieldCodec.readRanges(in));
             case 15 ->
                     new ConsumerEntry.Unlocked(
                             in.readNumber(), Codes.ending(in.readByte()), in.readNumber());
-            case 16 -> new ConsumerEntry.Unparked(in.readObject(), in.readRanges());
+            case 16 -> new ConsumerEntry.Unparked(in.readObject(), FieldCodec.readRanges(in));
             case 17 -> new ConsumerEntry.Buffered(readDelivered(in));
             case 19 -> HeldBackCodec.readScreened(in);
-            case 20 -> new ConsumerEntry.DelaysEnded(in.readObject(), in.readRanges());
+            case 20 -> new ConsumerEntry.DelaysEnded(in.readObject(), FieldCodec.readRanges(in));
             case 21 -> new ConsumerEntry.DelayCancelled(in.readObject(), in.readNumber());
             default ->
                     throw new MalformedConsumerDataException(
@@ -226,7 +233,7 @@ public final class ConsumerEntryCodec {
         for (SettledItem item : e.items()) {
             out.writeNumber(item.number());
             out.writeByte(item.kind().code());
-            out.writeRanges(item.ranges());
+            FieldCodec.writeRanges(out, item.ranges());
             out.writeNumber(item.notBeforeMs());
         }
     }
@@ -241,7 +248,7 @@ public final class ConsumerEntryCodec {
                     new SettledItem(
                             in.readNumber(),
                             Codes.settledKind(in.readByte()),
-                            in.readRanges(),
+                            FieldCodec.readRanges(in),
                             in.readNumber()));
         }
         return new Settled(group, atMs, items);
@@ -255,7 +262,7 @@ public final class ConsumerEntryCodec {
         out.writeNumber(e.items().size());
         for (ReturnedItem item : e.items()) {
             out.writeNumber(item.number());
-            out.writeRanges(item.ranges());
+            FieldCodec.writeRanges(out, item.ranges());
         }
     }
 
@@ -266,7 +273,7 @@ public final class ConsumerEntryCodec {
         int count = in.readCount(2);
         List<ReturnedItem> items = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            items.add(new ReturnedItem(in.readNumber(), in.readRanges()));
+            items.add(new ReturnedItem(in.readNumber(), FieldCodec.readRanges(in)));
         }
         return new Returned(group, cause, atMs, items);
     }
@@ -275,7 +282,7 @@ public final class ConsumerEntryCodec {
         out.writeByte(7);
         out.writeNumber(e.group().value());
         out.writeTarget(e.target());
-        out.writeId(e.first());
+        FieldCodec.writeId(out, e.first());
         out.writeByte(e.cause().code());
         out.writeText(e.reason());
         AttemptRangeCodec.write(out, e.ranges());
@@ -283,14 +290,14 @@ public final class ConsumerEntryCodec {
 
     private static GivenUpMessages readDeadLettering(ByteReader in) {
         var group = in.readObject();
-        DeadLetterTarget target = in.readTarget();
+        TargetPartition target = in.readTarget();
         if (target == null) {
             throw new MalformedConsumerDataException("dead letter has no target");
         }
         return new GivenUpMessages(
                 group,
                 target,
-                in.readId(),
+                FieldCodec.readId(in),
                 Codes.deadLetterCause(in.readByte()),
                 in.readText(),
                 AttemptRangeCodec.read(in));

@@ -1,6 +1,8 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.machine.MachineClock;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.ObjectId;
 import java.nio.ByteBuffer;
 import java.util.List;

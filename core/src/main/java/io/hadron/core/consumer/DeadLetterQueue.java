@@ -1,6 +1,7 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.TargetPartition;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ final class DeadLetterQueue {
     /** The id of the next dead letter, unless the target changes. */
     private DeadLetterId next = new DeadLetterId(0, 0);
 
-    private @Nullable DeadLetterTarget target;
+    private @Nullable TargetPartition target;
 
     long count() {
         return count;
@@ -28,7 +29,7 @@ final class DeadLetterQueue {
         return next;
     }
 
-    @Nullable DeadLetterTarget target() {
+    @Nullable TargetPartition target() {
         return target;
     }
 
@@ -43,14 +44,14 @@ final class DeadLetterQueue {
     }
 
     /** Returns the id of the next dead letter for the given target. */
-    DeadLetterId nextFor(DeadLetterTarget wanted) {
+    DeadLetterId nextFor(TargetPartition wanted) {
         return target == null || target.equals(wanted)
                 ? next
                 : new DeadLetterId(next.generation() + 1, 0);
     }
 
     /** Restores the next id and the last target of a snapshot. */
-    void restoreNext(DeadLetterId restored, @Nullable DeadLetterTarget last) {
+    void restoreNext(DeadLetterId restored, @Nullable TargetPartition last) {
         next = restored;
         target = last;
     }

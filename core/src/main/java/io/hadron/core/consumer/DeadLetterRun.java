@@ -1,6 +1,7 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.TargetPartition;
 
 /**
  * Consecutive offsets that were given up together. Their dead letters have consecutive sequences.
@@ -9,7 +10,7 @@ import io.hadron.core.machine.Invariant;
  *     copied, but no longer count as outstanding
  */
 record DeadLetterRun(
-        DeadLetterTarget target,
+        TargetPartition target,
         DeadLetterId first,
         long epoch,
         AttemptRange offsets,

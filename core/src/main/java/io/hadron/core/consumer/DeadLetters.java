@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +19,7 @@ final class DeadLetters {
             DeadLetterOrigin.Cause cause,
             String reason,
             List<AttemptRange> ranges) {
-        DeadLetterTarget target = group.settings().deadLetter();
+        TargetPartition target = group.settings().deadLetter();
         if (target == null) {
             throw new IllegalStateException(
                     "a group without a dead-letter target cannot give up messages");

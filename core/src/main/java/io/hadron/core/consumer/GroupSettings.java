@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.OnFailure;
+import io.hadron.core.model.TargetPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ public record GroupSettings(
         int maxInFlight,
         int maxDeliveries,
         Backoff backoff,
-        @Nullable DeadLetterTarget deadLetter,
+        @Nullable TargetPartition deadLetter,
         long ackTimeoutMs,
         int maxOutstanding,
         @Nullable OnFailure byKey) {
@@ -45,7 +46,7 @@ public record GroupSettings(
             int maxInFlight,
             int maxDeliveries,
             Backoff backoff,
-            @Nullable DeadLetterTarget deadLetter,
+            @Nullable TargetPartition deadLetter,
             long ackTimeoutMs,
             int maxOutstanding) {
         this(maxInFlight, maxDeliveries, backoff, deadLetter, ackTimeoutMs, maxOutstanding, null);

@@ -1,5 +1,8 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.OnFailure;
 import java.time.Duration;

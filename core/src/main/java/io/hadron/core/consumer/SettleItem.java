@@ -1,5 +1,7 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.machine.ByteReader;
+
 /**
  * One item of a {@link ConsumerInput.Settle} call: an action on some messages of one delivery.
  *
@@ -21,7 +23,7 @@ public record SettleItem(
     public static final long MAX_DELAY_MS = 365L * 24 * 3600 * 1000;
 
     /** Longest reason, in characters. */
-    public static final int MAX_REASON_LENGTH = 1024;
+    public static final int MAX_REASON_LENGTH = ByteReader.MAX_TEXT_LENGTH;
 
     public enum SettleAction {
         /** The messages are processed. */

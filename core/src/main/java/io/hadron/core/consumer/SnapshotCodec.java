@@ -1,7 +1,11 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -114,7 +118,7 @@ final class SnapshotCodec {
             for (LockTable.Lock lock : group.locks().all()) {
                 out.writeNumber(lock.transaction());
                 out.writeNumber(lock.number());
-                out.writeRanges(lock.offsets());
+                FieldCodec.writeRanges(out, lock.offsets());
             }
         }
         if (version == SOME_HELD_BACK) {
@@ -148,7 +152,10 @@ final class SnapshotCodec {
         for (int i = version >= SOME_LOCKED ? in.readCount(5) : 0; i > 0; i--) {
             group.locked(
                     new ConsumerEntry.Locked(
-                            group.id(), in.readNumber(), in.readNumber(), in.readRanges()));
+                            group.id(),
+                            in.readNumber(),
+                            in.readNumber(),
+                            FieldCodec.readRanges(in)));
         }
         if (version == SOME_HELD_BACK) {
             readWaiting(group.heldBack().delayed(), version, in);
@@ -162,7 +169,8 @@ final class SnapshotCodec {
         long member = in.readSigned();
         long sinceMs = in.readNumber();
         List<AttemptRange> ranges = AttemptRangeCodec.read(in);
-        OffsetRanges uncounted = version == ALL_COUNTED ? OffsetRanges.empty() : in.readRanges();
+        OffsetRanges uncounted =
+                version == ALL_COUNTED ? OffsetRanges.empty() : FieldCodec.readRanges(in);
         Delivery delivery = new Delivery(number, member, sinceMs, ranges, uncounted.isEmpty());
         if (!uncounted.isEmpty()) {
             OffsetRanges.Builder all = OffsetRanges.builder();
@@ -184,7 +192,7 @@ final class SnapshotCodec {
                                 (from, to, attempt, none) -> ranges.add(from, to, attempt));
                     }
                     if (version != ALL_COUNTED) {
-                        out.writeRanges(delivery.uncounted());
+                        FieldCodec.writeRanges(out, delivery.uncounted());
                     }
                 });
     }
@@ -213,12 +221,12 @@ final class SnapshotCodec {
     }
 
     private static void writeLetters(DeadLetterQueue letters, ByteWriter out) {
-        out.writeId(letters.next());
+        FieldCodec.writeId(out, letters.next());
         out.writeTarget(letters.target());
         out.writeNumber(letters.runCount());
         letters.forEach(run -> {
             out.writeTarget(run.target());
-            out.writeId(run.first());
+            FieldCodec.writeId(out, run.first());
             out.writeNumber(run.epoch());
             out.writeNumber(run.offsets().from());
             out.writeNumber(run.count());
@@ -229,14 +237,14 @@ final class SnapshotCodec {
     }
 
     private static void readLetters(DeadLetterQueue letters, ByteReader in) {
-        letters.restoreNext(in.readId(), in.readTarget());
+        letters.restoreNext(FieldCodec.readId(in), in.readTarget());
         int runs = in.readCount(9);
         for (int i = 0; i < runs; i++) {
-            DeadLetterTarget target = in.readTarget();
+            TargetPartition target = in.readTarget();
             if (target == null) {
                 throw new MalformedConsumerDataException("dead letter has no target");
             }
-            DeadLetterId first = in.readId();
+            DeadLetterId first = FieldCodec.readId(in);
             long epoch = in.readNumber();
             long from = in.readNumber();
             AttemptRange offsets = new AttemptRange(from, from + in.readNumber(), in.readInt());

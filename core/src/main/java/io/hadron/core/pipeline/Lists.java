@@ -1,7 +1,7 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.ByteReader;
-import io.hadron.core.consumer.ByteWriter;
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.TargetPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,16 +57,16 @@ public final class OutputLane {
     }
 
     final Deque<Batch> batches = new ArrayDeque<>();
-    final DeadLetterTarget target;
+    final TargetPartition target;
     final QualifiedName stream;
     long nextSequence;
 
-    OutputLane(DeadLetterTarget target, QualifiedName stream) {
+    OutputLane(TargetPartition target, QualifiedName stream) {
         this.target = target;
         this.stream = stream;
     }
 
-    public DeadLetterTarget target() {
+    public TargetPartition target() {
         return target;
     }
 

@@ -1,8 +1,8 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,14 +13,14 @@ import java.util.TreeMap;
 
 /** The outputs of all pipelines of a partition that are on their way. */
 final class OutputLanes {
-    static final Comparator<DeadLetterTarget> ORDER =
-            Comparator.comparing(DeadLetterTarget::stream)
-                    .thenComparingInt(DeadLetterTarget::partition);
+    static final Comparator<TargetPartition> ORDER =
+            Comparator.comparing(TargetPartition::stream)
+                    .thenComparingInt(TargetPartition::partition);
 
-    final SortedMap<DeadLetterTarget, OutputLane> lanes = new TreeMap<>(ORDER);
+    final SortedMap<TargetPartition, OutputLane> lanes = new TreeMap<>(ORDER);
 
     /** The lanes that have batches. */
-    final SortedMap<DeadLetterTarget, OutputLane> busy = new TreeMap<>(ORDER);
+    final SortedMap<TargetPartition, OutputLane> busy = new TreeMap<>(ORDER);
 
     int epoch;
     int batchBytes;
@@ -47,7 +47,7 @@ final class OutputLanes {
         }
     }
 
-    void add(DeadLetterTarget target, QualifiedName stream, Output output) {
+    void add(TargetPartition target, QualifiedName stream, Output output) {
         OutputLane lane = lanes.computeIfAbsent(target, _ -> new OutputLane(target, stream));
         OutputLane.Batch batch = lane.batches.peekLast();
         if (batch == null
@@ -74,7 +74,7 @@ final class OutputLanes {
     }
 
     /** Removes the oldest batch of a lane, and returns it. */
-    OutputLane.Batch placed(DeadLetterTarget target) {
+    OutputLane.Batch placed(TargetPartition target) {
         OutputLane lane =
                 Objects.requireNonNull(busy.get(target), "no batch is on its way to the partition");
         OutputLane.Batch batch = lane.batches.remove();

@@ -1,6 +1,5 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
@@ -8,6 +7,7 @@ import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineEntry.Completed;
 import io.hadron.core.pipeline.PipelineEntry.Failed;
 import io.hadron.core.pipeline.PipelineEntry.Order;
@@ -46,7 +46,7 @@ final class Pipeline {
 
     final long[] counts = new long[Stored.COUNTS.size()];
 
-    @Nullable DeadLetterTarget deadLetter;
+    @Nullable TargetPartition deadLetter;
 
     /** The next offset of the input to look at. */
     long head;

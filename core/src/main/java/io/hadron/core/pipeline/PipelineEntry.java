@@ -1,8 +1,8 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.TargetPartition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public sealed interface PipelineEntry {
     record Ref(ObjectId pipeline, long offset, int stage) {}
 
     /** The stream and partition of an output, and the size of its bytes. */
-    record Out(DeadLetterTarget target, int size) {}
+    record Out(TargetPartition target, int size) {}
 
     /**
      * A leader begins. Its outputs go in batches of at most {@code batchBytes}, unless one output
@@ -29,7 +29,7 @@ public sealed interface PipelineEntry {
             String name,
             long revision,
             PipelineSpec spec,
-            @Nullable DeadLetterTarget deadLetter,
+            @Nullable TargetPartition deadLetter,
             long start,
             long atMs)
             implements PipelineEntry {}
@@ -76,7 +76,7 @@ public sealed interface PipelineEntry {
             implements PipelineEntry {}
 
     /** The oldest batch for a partition is committed there. The offset is -1 if it is not known. */
-    record Placed(DeadLetterTarget target, long baseOffset) implements PipelineEntry {}
+    record Placed(TargetPartition target, long baseOffset) implements PipelineEntry {}
 
     /** An operator has changed an instance. The stage is -1 for all stages. */
     record Ordered(Order order, Ref ref, long atMs, String who) implements PipelineEntry {}

@@ -1,10 +1,10 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.DeadLetterTarget;
-import io.hadron.core.consumer.MachineClock;
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineEntry.Begun;
 import io.hadron.core.pipeline.PipelineEntry.Defined;
 import io.hadron.core.pipeline.PipelineEntry.Moved;
@@ -230,7 +230,7 @@ public final class PipelineMachine {
 
     /** Adds a pipeline or a newer revision. Ignores a revision that is not newer. */
     public void define(
-            PipelineInfo info, @Nullable DeadLetterTarget deadLetter, long start, long driverMs) {
+            PipelineInfo info, @Nullable TargetPartition deadLetter, long start, long driverMs) {
         Leading leader = leading();
         Pipeline known = state.pipelines.get(info.id());
         if (known != null && known.graph().revision() >= info.meta().revision()) {
@@ -338,8 +338,8 @@ public final class PipelineMachine {
     }
 
     /** Tells whether all outputs of a stage are in their streams. */
-    public boolean isPlaced(Ref ref, List<DeadLetterTarget> targets) {
-        for (DeadLetterTarget target : targets) {
+    public boolean isPlaced(Ref ref, List<TargetPartition> targets) {
+        for (TargetPartition target : targets) {
             OutputLane lane = state.outputs.busy.get(target);
             if (lane != null
                     && lane.batches.stream()

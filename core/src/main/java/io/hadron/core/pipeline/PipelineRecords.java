@@ -1,10 +1,10 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.ByteReader;
-import io.hadron.core.consumer.ByteWriter;
-import io.hadron.core.consumer.DeadLetterTarget;
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineEntry.Begun;
 import io.hadron.core.pipeline.PipelineEntry.Completed;
 import io.hadron.core.pipeline.PipelineEntry.Defined;
@@ -229,8 +229,8 @@ public final class PipelineRecords {
         return new Ref(in.readObject(), in.readNumber(), in.readInt() - 1);
     }
 
-    static DeadLetterTarget target(ByteReader in) {
-        DeadLetterTarget target = in.readTarget();
+    static TargetPartition target(ByteReader in) {
+        TargetPartition target = in.readTarget();
         if (target == null) {
             throw new MalformedConsumerDataException("an output without a stream");
         }

@@ -1,8 +1,8 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.ByteReader;
-import io.hadron.core.consumer.ByteWriter;
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Ordering;

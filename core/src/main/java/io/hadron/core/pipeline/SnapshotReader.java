@@ -1,7 +1,7 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.ByteReader;
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.QualifiedName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

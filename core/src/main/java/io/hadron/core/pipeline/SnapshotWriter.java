@@ -2,7 +2,7 @@ package io.hadron.core.pipeline;
 
 import static io.hadron.core.pipeline.PipelineRecords.numbers;
 
-import io.hadron.core.consumer.ByteWriter;
+import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.ByteReader;
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.DeadLetterTarget;
-import io.hadron.core.consumer.MachineClock;
+import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineEntry.Completed;
 import io.hadron.core.pipeline.PipelineEntry.Failed;
 import io.hadron.core.pipeline.PipelineEntry.Out;
@@ -291,7 +291,7 @@ public final class TaskDesk {
             Worker worker,
             long token,
             long tookMs,
-            List<DeadLetterTarget> targets,
+            List<TargetPartition> targets,
             List<ByteBuffer> outputs,
             long driverMs) {
         Offer offer = finish(worker, token, driverMs);

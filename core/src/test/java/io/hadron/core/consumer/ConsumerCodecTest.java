@@ -3,8 +3,10 @@ package io.hadron.core.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ConsumerCodecTest {
 
     private static final ObjectId GROUP = new ObjectId(300);
-    private static final DeadLetterTarget TARGET = new DeadLetterTarget(new ObjectId(99), 2);
+    private static final TargetPartition TARGET = new TargetPartition(new ObjectId(99), 2);
 
     private static final List<ConsumerEntry> ONE_OF_EACH =
             List.of(

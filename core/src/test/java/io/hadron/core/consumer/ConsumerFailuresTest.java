@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -137,7 +138,7 @@ class ConsumerFailuresTest {
     void anotherTargetIsAnotherGeneration() {
         GroupSettings s = ConsumerRig.withLetters();
         rig.records(3).join(1, 100).push().reject(1, 0, "a").said();
-        DeadLetterTarget other = new DeadLetterTarget(new ObjectId(55), 0);
+        TargetPartition other = new TargetPartition(new ObjectId(55), 0);
         rig.configure(
                 new GroupSettings(
                         s.maxInFlight(),

@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerRig {
 
     static final ObjectId GROUP = new ObjectId(7);
-    static final DeadLetterTarget LETTERS = new DeadLetterTarget(new ObjectId(99), 0);
+    static final TargetPartition LETTERS = new TargetPartition(new ObjectId(99), 0);
 
     private final List<ByteBuffer> log = new ArrayList<>();
     private final List<String> said = new ArrayList<>();

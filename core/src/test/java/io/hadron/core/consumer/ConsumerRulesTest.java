@@ -4,6 +4,7 @@ import static io.hadron.core.consumer.ConsumerRig.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import org.junit.jupiter.api.Test;
 
 /** Handing out and settling, rule by rule. */
@@ -267,7 +268,7 @@ class ConsumerRulesTest {
         DeadLetterQueue letters = new DeadLetterQueue();
         assertThat(letters.fitting(reason, most)).isEqualTo(reason);
         assertThat(letters.fitting(reason, most + 1)).isEqualTo(DeadLetterQueue.NOT_KEPT);
-        DeadLetterTarget target = new DeadLetterTarget(new ObjectId(5), 0);
+        TargetPartition target = new TargetPartition(new ObjectId(5), 0);
         for (int i = 0; i < most; i++) {
             letters.add(run(target, i, letters.fitting(reason, 1)));
         }
@@ -280,7 +281,7 @@ class ConsumerRulesTest {
     }
 
     /** Every second offset, so that runs are not joined. */
-    private static DeadLetterRun run(DeadLetterTarget target, int number, String reason) {
+    private static DeadLetterRun run(TargetPartition target, int number, String reason) {
         return new DeadLetterRun(
                 target,
                 new DeadLetterId(0, number),

@@ -3,6 +3,7 @@ package io.hadron.core.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -153,10 +154,10 @@ final class ConsumerWorld {
 
     private void reconfigure(ObjectId group) {
         GroupSettings old = first(group);
-        DeadLetterTarget target =
+        TargetPartition target =
                 old.deadLetter() == null
                         ? null
-                        : new DeadLetterTarget(new ObjectId(90 + random.nextInt(2)), 0);
+                        : new TargetPartition(new ObjectId(90 + random.nextInt(2)), 0);
         GroupSettings changed =
                 new GroupSettings(
                         old.maxInFlight(),

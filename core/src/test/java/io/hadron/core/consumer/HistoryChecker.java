@@ -1,5 +1,6 @@
 package io.hadron.core.consumer;
 
+import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class HistoryChecker {
     private final TreeMap<Long, Long> notBefore = new TreeMap<>();
     private final TreeMap<Long, Integer> copies = new TreeMap<>();
     private final TreeMap<DeadLetterId, Long> copyLog = new TreeMap<>();
-    private final TreeMap<Integer, DeadLetterTarget> targets = new TreeMap<>();
+    private final TreeMap<Integer, TargetPartition> targets = new TreeMap<>();
     private int seeks;
     private long from;
     private long head;

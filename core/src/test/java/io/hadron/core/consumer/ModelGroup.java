@@ -1,6 +1,7 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +56,7 @@ final class ModelGroup {
     final TreeMap<Long, ModelPlace> unfinished = new TreeMap<>();
     final List<Queued> letters = new ArrayList<>();
     DeadLetterId nextLetter = new DeadLetterId(0, 0);
-    @Nullable DeadLetterTarget lastTarget;
+    @Nullable TargetPartition lastTarget;
 
     /** Not durable: what a delivery still alive was acked for, and the members. */
     final TreeMap<Long, TreeSet<Long>> acked = new TreeMap<>();
@@ -110,7 +111,7 @@ final class ModelGroup {
 
     void giveUp(List<GiveUp> all) {
         for (GiveUp each : all) {
-            DeadLetterTarget target = settings.deadLetter();
+            TargetPartition target = settings.deadLetter();
             if (lastTarget != null && !lastTarget.equals(target)) {
                 nextLetter = new DeadLetterId(nextLetter.generation() + 1, 0);
             }

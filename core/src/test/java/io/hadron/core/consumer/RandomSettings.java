@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.time.Duration;
 import java.util.Random;
 
@@ -18,7 +19,7 @@ final class RandomSettings {
                 new Backoff(
                         Duration.ofMillis(random.nextInt(50)),
                         Duration.ofMillis(50 + random.nextInt(200))),
-                letters ? new DeadLetterTarget(new ObjectId(90), 0) : null,
+                letters ? new TargetPartition(new ObjectId(90), 0) : null,
                 random.nextBoolean() ? 0 : 100 + random.nextInt(400),
                 4 + random.nextInt(30));
     }

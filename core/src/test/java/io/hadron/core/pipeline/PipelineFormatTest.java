@@ -3,7 +3,7 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.pipeline.PipelineEntry.Order;
 import io.hadron.core.pipeline.PipelineEntry.Reading;

@@ -1,6 +1,5 @@
 package io.hadron.core.pipeline;
 
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.ObjectId;
@@ -12,6 +11,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineEntry.Order;
 import io.hadron.core.pipeline.PipelineEntry.Reading;
 import java.nio.ByteBuffer;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** A leading machine with a log in memory. */
 final class Rig {
     static final ObjectId ID = new ObjectId(7);
-    static final DeadLetterTarget TARGET = new DeadLetterTarget(new ObjectId(3), 1);
+    static final TargetPartition TARGET = new TargetPartition(new ObjectId(3), 1);
     static final long TIMEOUT_MS = 10_000;
 
     /** The first stage has an output, which the second one needs. */

@@ -6,7 +6,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.hadron.core.consumer.ConsumerEntryCodec;
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.CrcCommand;

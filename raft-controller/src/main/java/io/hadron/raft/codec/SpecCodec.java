@@ -2,7 +2,7 @@ package io.hadron.raft.codec;
 
 import com.google.protobuf.ByteString;
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
-import io.hadron.core.consumer.MalformedConsumerDataException;
+import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;

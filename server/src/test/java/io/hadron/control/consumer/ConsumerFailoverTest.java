@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Delivery;
@@ -43,7 +43,7 @@ class ConsumerFailoverTest {
         return cluster(null);
     }
 
-    private ReplicaCluster cluster(@Nullable DeadLetterTarget letters) {
+    private ReplicaCluster cluster(@Nullable TargetPartition letters) {
         ReplicaCluster cluster = new ReplicaCluster(seed);
         cluster.directory.groups.put(
                 GROUP, new GroupSettings(100_000, 1_000, Backoff.DEFAULT, letters, 0, 1_000_000));
@@ -336,7 +336,7 @@ class ConsumerFailoverTest {
 
     @Test
     void everyRejectedMessageHasOneCopyWhoeverLeads() throws InterruptedException {
-        DeadLetterTarget letters = new DeadLetterTarget(new ObjectId(11), 0);
+        TargetPartition letters = new TargetPartition(new ObjectId(11), 0);
         try (ReplicaCluster cluster = cluster(letters);
                 PartitionBench target =
                         new PartitionBench(new MemoryDisk(), new FakeDirectory(), 1)) {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.TrafficObserver;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.proto.ErrorCode;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class DeadLetterTransportTest {
     private static final ObjectId GROUP = new ObjectId(9);
-    private static final DeadLetterTarget TARGET = new DeadLetterTarget(new ObjectId(11), 0);
+    private static final TargetPartition TARGET = new TargetPartition(new ObjectId(11), 0);
     private static final int ROOM = 8 << 20;
 
     private final long seed = System.nanoTime();

@@ -6,9 +6,9 @@ import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.proto.ErrorCode;
 import java.util.Collection;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class FakeDirectory implements GroupDirectory {
 
     /** What becomes of dead letters. */
     interface LetterBox {
-        void publish(DeadLetterTarget target, ProduceCall call);
+        void publish(TargetPartition target, ProduceCall call);
     }
 
     @Override
@@ -50,17 +50,17 @@ final class FakeDirectory implements GroupDirectory {
     public void skipped(PartitionPlace place, ConsumerEffect.Skipped skipped) {}
 
     @Override
-    public void publish(DeadLetterTarget target, ProduceCall call) {
+    public void publish(TargetPartition target, ProduceCall call) {
         deadLetters.publish(target, call);
     }
 
     @Override
-    public boolean isGone(DeadLetterTarget target) {
+    public boolean isGone(TargetPartition target) {
         return false;
     }
 
     @Override
-    public boolean deletesByAge(DeadLetterTarget target) {
+    public boolean deletesByAge(TargetPartition target) {
         return false;
     }
 

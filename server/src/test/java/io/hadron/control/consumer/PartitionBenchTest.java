@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.ReadChannel;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
@@ -53,7 +53,7 @@ class PartitionBenchTest {
                 100_000,
                 10,
                 Backoff.DEFAULT,
-                deadLetters ? new DeadLetterTarget(new ObjectId(11), 0) : null,
+                deadLetters ? new TargetPartition(new ObjectId(11), 0) : null,
                 0,
                 1_000_000);
     }

@@ -6,8 +6,8 @@ import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.util.Collection;
 import java.util.function.Consumer;
 
@@ -31,17 +31,17 @@ final class NowhereDirectory implements GroupDirectory {
     public void skipped(PartitionPlace place, ConsumerEffect.Skipped skipped) {}
 
     @Override
-    public void publish(DeadLetterTarget target, ProduceCall call) {
+    public void publish(TargetPartition target, ProduceCall call) {
         throw new IllegalStateException("there are no dead letters");
     }
 
     @Override
-    public boolean isGone(DeadLetterTarget target) {
+    public boolean isGone(TargetPartition target) {
         return true;
     }
 
     @Override
-    public boolean deletesByAge(DeadLetterTarget target) {
+    public boolean deletesByAge(TargetPartition target) {
         return false;
     }
 

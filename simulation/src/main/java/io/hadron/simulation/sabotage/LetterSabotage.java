@@ -8,9 +8,9 @@ import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.batch.RecordBatchLayout;
@@ -31,7 +31,7 @@ public record LetterSabotage(
         implements GroupDirectory {
 
     @Override
-    public void publish(DeadLetterTarget target, ProduceCall call) {
+    public void publish(TargetPartition target, ProduceCall call) {
         life.pass(CrashPoint.BEFORE_DEAD_LETTER);
         switch (bug) {
             case ANONYMOUS_DEAD_LETTERS -> directory.publish(target, anonymous(call));
@@ -114,12 +114,12 @@ public record LetterSabotage(
     }
 
     @Override
-    public boolean isGone(DeadLetterTarget target) {
+    public boolean isGone(TargetPartition target) {
         return directory.isGone(target);
     }
 
     @Override
-    public boolean deletesByAge(DeadLetterTarget target) {
+    public boolean deletesByAge(TargetPartition target) {
         return directory.deletesByAge(target);
     }
 

@@ -10,8 +10,8 @@ import io.hadron.control.session.Payload;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
-import io.hadron.core.consumer.DeadLetterTarget;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.pipeline.OutputLane;
@@ -55,7 +55,7 @@ public final class PipelineSabotage {
             long input,
             Partitions partitions,
             Supplier<DiskView> disk,
-            BiConsumer<DeadLetterTarget, ProduceCall> route) {}
+            BiConsumer<TargetPartition, ProduceCall> route) {}
 
     private static final int TICK_MS = 5;
     private static final int SKIPPED = 3;
@@ -113,7 +113,7 @@ public final class PipelineSabotage {
         take.run();
         if (led != null && completions(led) == before) {
             send(
-                    new DeadLetterTarget(led.consumers.partition().place().stream(), 0),
+                    new TargetPartition(led.consumers.partition().place().stream(), 0),
                     List.of(outputs.getFirst().bytes()),
                     ProducerStamp.NONE);
         }
@@ -252,7 +252,7 @@ public final class PipelineSabotage {
         return Objects.requireNonNull(reader.record().copyValue());
     }
 
-    private void send(DeadLetterTarget target, List<ByteBuffer> outputs, ProducerStamp producer) {
+    private void send(TargetPartition target, List<ByteBuffer> outputs, ProducerStamp producer) {
         long now = life.clockMs();
         BatchBuilder builder = new BatchBuilder(new BatchCodec()).begin(ByteBuffer.allocate(4_000));
         for (ByteBuffer output : outputs) {

@@ -1,4 +1,4 @@
-package io.hadron.core.consumer;
+package io.hadron.core.machine;
 
 /**
  * The time of the machine: the driver's clock, shifted so that it is never behind the last time in

@@ -1,6 +1,7 @@
-package io.hadron.core.consumer;
+package io.hadron.core.machine;
 
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TargetPartition;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * allocates memory.
  */
 public final class ByteReader {
+
+    /** The longest text that can be stored, in characters. */
+    public static final int MAX_TEXT_LENGTH = 1024;
 
     private final ByteBuffer bytes;
 
@@ -84,7 +88,7 @@ public final class ByteReader {
 
     public String readText() {
         int length = readCount(1);
-        if (length > SettleItem.MAX_REASON_LENGTH) {
+        if (length > MAX_TEXT_LENGTH) {
             throw new MalformedConsumerDataException("text too long: " + length);
         }
         char[] chars = new char[length];
@@ -94,28 +98,12 @@ public final class ByteReader {
         return new String(chars);
     }
 
-    OffsetRanges readRanges() {
-        int count = readCount(2);
-        OffsetRanges.Builder ranges = OffsetRanges.builder();
-        long end = 0;
-        for (int i = 0; i < count; i++) {
-            long from = end + readNumber();
-            end = from + readNumber();
-            ranges.add(from, end);
-        }
-        return ranges.build();
-    }
-
     public ObjectId readObject() {
         return new ObjectId(readNumber());
     }
 
-    public @Nullable DeadLetterTarget readTarget() {
+    public @Nullable TargetPartition readTarget() {
         long stream = readNumber();
-        return stream == 0 ? null : new DeadLetterTarget(new ObjectId(stream), readInt());
-    }
-
-    DeadLetterId readId() {
-        return new DeadLetterId(readInt(), readNumber());
+        return stream == 0 ? null : new TargetPartition(new ObjectId(stream), readInt());
     }
 }

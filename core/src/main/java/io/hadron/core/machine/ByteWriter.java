@@ -1,5 +1,6 @@
-package io.hadron.core.consumer;
+package io.hadron.core.machine;
 
+import io.hadron.core.model.TargetPartition;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -41,26 +42,11 @@ public final class ByteWriter {
         }
     }
 
-    void writeRanges(OffsetRanges ranges) {
-        writeNumber(ranges.size());
-        long end = 0;
-        for (int i = 0; i < ranges.size(); i++) {
-            writeNumber(ranges.from(i) - end);
-            end = ranges.to(i);
-            writeNumber(end - ranges.from(i));
-        }
-    }
-
-    public void writeTarget(@Nullable DeadLetterTarget target) {
+    public void writeTarget(@Nullable TargetPartition target) {
         writeNumber(target == null ? 0 : target.stream().value());
         if (target != null) {
             writeNumber(target.partition());
         }
-    }
-
-    void writeId(DeadLetterId id) {
-        writeNumber(id.generation());
-        writeNumber(id.sequence());
     }
 
     public int size() {

@@ -1,4 +1,4 @@
-package io.hadron.core.consumer;
+package io.hadron.core.machine;
 
 /**
  * A log record or snapshot that this version cannot read, because it is damaged or was written by a
