@@ -294,6 +294,7 @@ public final class PipelineTerm {
     /** Ends the term. Workers look for the next leader. */
     public void end(Failure why) {
         writer.end();
+        reports.end();
         deadline.set(Long.MAX_VALUE);
         for (WorkerChannel channel : channels.values()) {
             channel.close();

@@ -36,6 +36,12 @@ final class TaskReports {
     /** Largest overhead of a record's encoding, beyond key, value and headers. */
     private static final int RECORD_OVERHEAD = 64;
 
+    /**
+     * An answer waits this long for outputs. The worker sends no further reports while several
+     * answers are missing.
+     */
+    private static final long PATIENCE_MS = 2_000;
+
     private final PipelineWriter writer;
     private final TaskDesk desk;
     private final List<Awaited> awaited = new ArrayList<>();
@@ -43,7 +49,8 @@ final class TaskReports {
     private record Completion(PipelineEntry.Ref ref, List<TargetPartition> targets) {}
 
     /** An answer that waits until outputs are in their streams. */
-    private record Awaited(WorkerChannel from, List<Completion> completions, Runnable answer) {}
+    private record Awaited(
+            List<Completion> completions, TaskReportResponse.Builder response, Runnable answer) {}
 
     /** An output cannot be accepted. */
     private static final class Refused extends Exception {
@@ -97,7 +104,7 @@ final class TaskReports {
                                 Method.STAGE_REPORT, correlation, response.build(), List.of());
         writer.afterCommit(
                 request.getAfterOutputs()
-                        ? () -> await(new Awaited(from, completions, answer))
+                        ? () -> await(new Awaited(completions, response, answer))
                         : answer,
                 () -> session.fail(Method.STAGE_REPORT, correlation, PipelineTerm.lost(writer)));
     }
@@ -105,16 +112,31 @@ final class TaskReports {
     private void await(Awaited answer) {
         awaited.add(answer);
         outputsPlaced();
+        writer.later(
+                PATIENCE_MS,
+                () -> {
+                    if (awaited.remove(answer)) {
+                        answer.response.setOutputsLate(true);
+                        answer.answer.run();
+                    }
+                });
+    }
+
+    /** Gives the waiting answers, because the term has ended. Their reports are committed. */
+    void end() {
+        awaited.forEach(each -> {
+            each.response.setOutputsLate(true);
+            each.answer.run();
+        });
+        awaited.clear();
     }
 
     /** Gives the answers whose outputs are in their streams. */
     void outputsPlaced() {
         awaited.removeIf(each -> {
             boolean placed =
-                    each.from.isClosed()
-                            || each.completions.stream()
-                                    .allMatch(done ->
-                                            writer.machine.isPlaced(done.ref, done.targets));
+                    each.completions.stream()
+                            .allMatch(done -> writer.machine.isPlaced(done.ref, done.targets));
             if (placed) {
                 each.answer.run();
             }
