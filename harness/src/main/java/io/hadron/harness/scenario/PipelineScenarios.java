@@ -206,7 +206,7 @@ final class PipelineScenarios {
             PipelineInfo first =
                     run.await(
                             "the fault had no effect: outputs are placed",
-                            now -> now.unplaced() >= 100);
+                            now -> now.unplaced() > 0 && !now.problems().isEmpty());
             Thread.sleep(Duration.ofNanos(Math.max(0, until - System.nanoTime())));
             PipelineInfo last = run.await("V1: the pipeline does not answer", _ -> true);
             trial.expect(
