@@ -50,6 +50,12 @@ final class StageSession implements ChannelHandler {
     /** Requests without an answer. Further reports wait, and then share a request. */
     private static final int WINDOW = 4;
 
+    /**
+     * A request that waits for outputs leaves the window after this time, so that a blocked stream
+     * does not hold up later results.
+     */
+    private static final long OUTPUTS_MS = 100;
+
     final RunningWorker worker;
     final PipelineHead pipeline;
     final int partition;
@@ -61,6 +67,7 @@ final class StageSession implements ChannelHandler {
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private long channel;
     private int unanswered;
+    private int inWindow;
 
     private boolean finishing;
     private volatile @Nullable HadronException endedWith;
@@ -151,7 +158,7 @@ final class StageSession implements ChannelHandler {
 
     private void flush() {
         flushQueued.set(false);
-        while (!reports.isEmpty() && (unanswered < WINDOW || isEnded())) {
+        while (!reports.isEmpty() && (inWindow < WINDOW || isEnded())) {
             send(nextReports());
         }
         if (finishing && unanswered == 0 && reports.isEmpty()) {
@@ -202,6 +209,16 @@ final class StageSession implements ChannelHandler {
             payload.addAll(report.outputs);
         }
         unanswered++;
+        inWindow++;
+        AtomicBoolean counted = new AtomicBoolean(true);
+        Runnable leaveWindow =
+                () -> {
+                    inWindow -= counted.getAndSet(false) ? 1 : 0;
+                    flush();
+                };
+        if (afterOutputs) {
+            worker.settings().lane().later(OUTPUTS_MS, leaveWindow);
+        }
         connection.request(
                 Method.STAGE_REPORT,
                 request.build(),
@@ -226,7 +243,7 @@ final class StageSession implements ChannelHandler {
                             batch.get(i).answer.accept(refusals[i]);
                         }
                         unanswered--;
-                        flush();
+                        leaveWindow.run();
                     }
 
                     @Override
@@ -235,7 +252,7 @@ final class StageSession implements ChannelHandler {
                         unanswered--;
                         // The leader may still count these tasks as held. A new channel has none.
                         abandon(error);
-                        flush();
+                        leaveWindow.run();
                     }
                 });
     }
