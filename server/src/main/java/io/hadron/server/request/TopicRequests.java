@@ -111,17 +111,24 @@ final class TopicRequests {
         String error =
                 header.getError().substring(0, Math.min(header.getError().length(), MAX_ERROR));
         ByteBuffer record = SingleRecords.copy(request.payload());
+        Session session = request.session();
+        long correlation = request.correlation();
         try {
             router.reply(
-                    request.session(),
+                    session,
                     header.getToken(),
                     error.isEmpty() ? checked(record, 1) : record,
-                    error);
+                    error,
+                    () ->
+                            session.respond(
+                                    Method.TOPIC_REPLY,
+                                    correlation,
+                                    TopicDone.getDefaultInstance(),
+                                    List.of()));
         } catch (RequestFailure e) {
-            router.reply(request.session(), header.getToken(), record, e.failure().getMessage());
+            router.reply(session, header.getToken(), record, e.failure().getMessage(), () -> {});
             throw e;
         }
-        request.respond(TopicDone.getDefaultInstance());
     }
 
     private void checkName(String name, boolean pattern) throws RequestFailure {

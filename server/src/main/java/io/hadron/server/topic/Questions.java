@@ -8,12 +8,15 @@ import io.hadron.proto.wire.peer.TopicAnswer;
 import io.hadron.proto.wire.peer.TopicNews;
 import io.hadron.proto.wire.peer.TopicQuestion;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests that wait for a reply. Each goes to one responder, and ends with its reply, its
@@ -23,6 +26,7 @@ final class Questions {
     private final TopicPeers peers;
     private final InterestTable table;
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
+    private final Set<Subscriber> replying = ConcurrentHashMap.newKeySet();
     private final AtomicLong tokens =
             new AtomicLong(ThreadLocalRandom.current().nextLong(1, 1L << 62));
 
@@ -44,13 +48,12 @@ final class Questions {
      * @param forwarded another node has chosen this one
      */
     void ask(Published request, int timeoutMs, boolean forwarded, Asker asker) {
-        NodeId unheard = forwarded ? null : table.unheard();
-        Interest.Member member =
-                Interest.draw(
-                        table.matches(request.topic()).stream()
-                                .filter(interest -> interest.key.responds())
-                                .toList(),
-                        forwarded);
+
+        Interest.Member member = draw(request.topic(), forwarded);
+        NodeId unheard = member != null || forwarded ? null : table.unheard();
+        if (member == null) {
+            member = draw(request.topic(), forwarded); // the last node may have been heard just now
+        }
         if (member == null) {
             if (forwarded) {
                 asker.failed(
@@ -106,11 +109,19 @@ final class Questions {
         }
     }
 
+    private Interest.@Nullable Member draw(String topic, boolean localOnly) {
+        List<Interest> responders = table.matches(topic);
+        responders.removeIf(interest -> !interest.key.responds());
+        return Interest.draw(responders, localOnly);
+    }
+
     /**
      * Takes the reply of a client. A late reply, or one of another client than the responder, is
      * dropped.
+     *
+     * @param confirmation runs before the next {@link #expire} ends
      */
-    void reply(Session from, long token, ByteBuffer record, String error) {
+    void reply(Session from, long token, ByteBuffer record, String error, Runnable confirmation) {
         Open asked = open.get(token);
         Subscriber responder = asked == null ? null : asked.at.local();
         if (asked != null
@@ -124,6 +135,10 @@ final class Questions {
                         ErrorCode.RESPONDER_FAILED,
                         "the responder of " + asked.topic + " failed: " + error);
             }
+            responder.confirm(confirmation);
+            replying.add(responder);
+        } else {
+            confirmation.run();
         }
     }
 
@@ -180,6 +195,10 @@ final class Questions {
     }
 
     void expire() {
+        for (Subscriber responder : replying) {
+            replying.remove(responder);
+            responder.confirm(null);
+        }
         long now = System.nanoTime();
         open.forEach((token, asked) -> {
             if (now - asked.deadlineNanos > 0) {

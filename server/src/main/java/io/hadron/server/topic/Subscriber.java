@@ -8,6 +8,7 @@ import io.hadron.proto.wire.TopicPush;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The channel of one subscription. A slow subscriber loses its newest messages, is told their
@@ -23,6 +24,7 @@ public final class Subscriber {
     private final LongAdder droppedInAll;
     private long credit = WINDOW_BYTES;
     private long dropped;
+    private @Nullable Runnable unconfirmed;
     private volatile boolean closed;
 
     Subscriber(Interest.Key key, ClientChannel channel, LongAdder droppedInAll) {
@@ -67,6 +69,17 @@ public final class Subscriber {
         droppedInAll.add(lost);
     }
 
+    /**
+     * Sends the confirmation of the last reply, and keeps that of the next. No client waits for it,
+     * so it shares a write with the next request instead of waking the responder.
+     */
+    synchronized void confirm(@Nullable Runnable next) {
+        if (unconfirmed != null) {
+            unconfirmed.run();
+        }
+        unconfirmed = next;
+    }
+
     /** Sends a request. Returns false if the subscriber has no room for it. */
     synchronized boolean ask(long token, Published request) {
         if (credit < request.records().remaining()
@@ -74,6 +87,7 @@ public final class Subscriber {
             return false;
         }
         credit -= request.records().remaining();
+        confirm(null);
         channel.session()
                 .push(
                         channel.id(),

@@ -148,8 +148,12 @@ public final class TopicRouter {
                 });
     }
 
-    public void reply(Session from, long token, ByteBuffer record, String error) {
-        questions.reply(from, token, record, error);
+    /**
+     * @param confirmation answers the responder's request, within one tick
+     */
+    public void reply(
+            Session from, long token, ByteBuffer record, String error, Runnable confirmation) {
+        questions.reply(from, token, record, error, confirmation);
     }
 
     /** The receivers of the batches of one request. Each gets its batches in one frame. */
