@@ -195,7 +195,7 @@ final class Questions {
     }
 
     void expire() {
-        for (Subscriber responder : replying) {
+        for (Subscriber responder : List.copyOf(replying)) {
             replying.remove(responder);
             responder.confirm(null);
         }
