@@ -16,6 +16,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports invalid command lines: the mistake, similar names, and where to find help. */
 final class UsageFailures implements IParameterExceptionHandler {
+    private static final List<String> KAFKA_TOPIC_WORDS =
+            List.of("create", "list", "ls", "describe", "delete", "produce", "consume");
     private static final Pattern CHOICES =
             Pattern.compile("expected one of \\[(.*?)\\] \\(case-insensitive\\)");
 
@@ -59,6 +61,10 @@ final class UsageFailures implements IParameterExceptionHandler {
     }
 
     private static String hint(CommandLine command, String word) {
+        if (command.getCommandName().equals("topic") && KAFKA_TOPIC_WORDS.contains(word)) {
+            return "Topics need no setup and store nothing. For stored records use hadron stream"
+                    + " create NAME, or hadron stream list;";
+        }
         boolean aboutStreams =
                 List.of("hadron", "stream", "group").contains(command.getCommandName());
         String foreign = aboutStreams || word.startsWith("-") ? ForeignWords.hint(word) : "";
