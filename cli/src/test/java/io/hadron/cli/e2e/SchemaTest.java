@@ -188,7 +188,7 @@ class SchemaTest {
         String namespace = NODE.namespaceWithOrders();
         CliRun less = NODE.runWith(TestNode.stream(namespace, "orders", 1), "apply", "-f", "-");
         assertThat(less.code()).isEqualTo(1);
-        assertThat(less.err()).contains("stdin:1").contains("PARTITIONS_ONLY_GROW");
+        assertThat(less.err()).contains("stdin:3").contains("PARTITIONS_ONLY_GROW");
         CliRun more =
                 NODE.runWith(
                         TestNode.stream(namespace, "orders", 5), "apply", "-f", "-", "-o", "table");
