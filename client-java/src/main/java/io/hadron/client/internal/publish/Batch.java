@@ -39,6 +39,9 @@ final class Batch {
     private static final Logger LOG = LoggerFactory.getLogger(Batch.class);
     private static final int KEPT_CALLBACKS = 1 << 16;
 
+    /** A batch with more records is large enough, and need not read the clock for each. */
+    private static final int TIMED_RECORDS = 48;
+
     private final ByteBuf memory;
     private final ByteBuffer bytes;
     private final BatchBuilder builder;
@@ -46,6 +49,7 @@ final class Batch {
     private final BitSet byCount = new BitSet();
     private int count;
     private long openedNanos;
+    private long filledNanos;
     private int builtBytes;
     private final List<Runnable> doneActions = new ArrayList<>(0);
 
@@ -60,6 +64,11 @@ final class Batch {
         builder = new BatchBuilder(codec);
     }
 
+    /** The time of the last record, or of an earlier one if the batch has many. */
+    long filledNanos() {
+        return filledNanos;
+    }
+
     int capacity() {
         return bytes.capacity();
     }
@@ -71,6 +80,7 @@ final class Batch {
         count = 0;
         byCount.clear();
         openedNanos = nowNanos;
+        filledNanos = nowNanos;
         builtBytes = 0;
         awaiting = false;
         mayBeApplied = false;
@@ -118,6 +128,9 @@ final class Batch {
         }
         if (dependsOnCount) {
             byCount.set(count);
+        }
+        if (count > 0 && count < TIMED_RECORDS) {
+            filledNanos = System.nanoTime();
         }
         callbacks[count++] = callback;
     }

@@ -143,17 +143,15 @@ final class PartitionSender implements LeaderSeeker.Seeking {
                 && to.connection().isOpen();
     }
 
-    /** Sends the next batch if possible. Returns its number of records; 0 = no batch was sent. */
-    int sendNext(boolean alsoOpen) {
-        Batch batch = canSend() ? queue.take(alsoOpen) : null;
-        if (batch == null) {
-            return 0;
-        }
+    /** Returns the next batch for {@link #send}; null = none may be sent now. */
+    @Nullable Batch takeNext(boolean alsoOpen) {
+        return canSend() ? queue.take(alsoOpen) : null;
+    }
+
+    void send(Batch batch) {
         numbering.number(batch);
         inFlight.add(batch);
-        int records = batch.records();
         attempt(batch);
-        return records;
     }
 
     /** Takes the next step before sending: find the leader, get a producer id, or rewind. */

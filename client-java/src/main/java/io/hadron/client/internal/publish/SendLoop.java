@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * event loop.
  */
 final class SendLoop {
-    private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private static final long LONGEST_TICK_MS = 250;
     private static final long SHORTEST_TICK_MS = 10;
 
@@ -36,6 +36,7 @@ final class SendLoop {
     private final PublisherOptions options;
     private final BatchMemory memory;
     private final BatchClock clock;
+    private final SendPace pace;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final ConcurrentLinkedQueue<PartitionSender> signalled = new ConcurrentLinkedQueue<>();
     private final List<PartitionSender> active = new ArrayList<>();
@@ -44,7 +45,7 @@ final class SendLoop {
     private volatile @Nullable HadronException trouble;
     private final Runnable turn = this::turn;
     private final Runnable timerTurn = this::timerTurn;
-    private long lastSendNanos = System.nanoTime() - GAP_NANOS;
+
     private volatile long timerNanos;
     private volatile boolean armed;
     private @Nullable ScheduledFuture<?> timer;
@@ -59,7 +60,8 @@ final class SendLoop {
         this.memory = memory;
         this.wait = new Wait(lane.notices(), "publishing to " + stream);
         this.repacking = new Repacking(memory, lane.codec());
-        this.clock = new BatchClock(options.batchDelay().toNanos(), GAP_NANOS);
+        this.clock = new BatchClock(options.batchDelay().toNanos());
+        this.pace = new SendPace(clock.delayNanos(), System.nanoTime());
     }
 
     Lane lane() {
@@ -76,6 +78,10 @@ final class SendLoop {
 
     BatchMemory memory() {
         return memory;
+    }
+
+    SendPace pace() {
+        return pace;
     }
 
     Repacking repacking() {
@@ -141,7 +147,7 @@ final class SendLoop {
         signalled.add(sender);
         // Read the timer after adding the signal: the timer clears the flag before it reads the
         // signals.
-        if (timerNanos - System.nanoTime() > GAP_NANOS || !armed) {
+        if (timerNanos - System.nanoTime() > SendPace.SHORT_GAP_NANOS || !armed) {
             wake();
         }
     }
@@ -158,16 +164,17 @@ final class SendLoop {
         takeSignalled();
         long now = System.nanoTime();
         long next = Long.MAX_VALUE;
+        boolean overlaps = anyInFlight();
         for (int i = 0; i < active.size(); i++) {
             PartitionSender sender = active.get(i);
             sender.advance();
-            while (sender.sendNext(false) > 0) {
-                // Full batches are sent at once.
+            for (Batch full = sender.takeNext(false); full != null; full = sender.takeNext(false)) {
+                sender.send(full);
             }
-            next = Math.min(next, untilDue(sender, now));
+            next = Math.min(next, untilDue(sender, now, overlaps));
         }
         if (next <= 0) {
-            sendOpen(now);
+            sendOpen(now, overlaps);
         } else if (next != Long.MAX_VALUE) {
             arm(now + next);
         }
@@ -200,28 +207,46 @@ final class SendLoop {
         return idle;
     }
 
-    private long untilDue(PartitionSender sender, long now) {
+    private boolean anyInFlight() {
+        for (int i = 0; i < active.size(); i++) {
+            if (!active.get(i).nothingInFlight()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long untilDue(PartitionSender sender, long now, boolean overlaps) {
         if (!sender.canSend()) {
             return Long.MAX_VALUE;
         }
         long opened = sender.queue().openedNanos();
+        // Records without a key move on to an idle partition, so a steady flow must look at all of
+        // them.
+        boolean idle = pace.isSteady() ? !overlaps : sender.nothingInFlight();
         return opened == Long.MIN_VALUE
                 ? Long.MAX_VALUE
-                : clock.untilDue(now, opened, sender.nothingInFlight(), lastSendNanos);
+                : clock.untilDue(now, opened, idle, pace.notBeforeNanos());
     }
 
     /**
      * Sends all open batches as soon as one is due, so that they share a flush here and a sync on
      * the node.
      */
-    private void sendOpen(long now) {
+    private void sendOpen(long now, boolean overlaps) {
         int records = 0;
+        long oldest = Long.MIN_VALUE;
+        long youngest = Long.MAX_VALUE;
         for (int i = 0; i < active.size(); i++) {
-            records += active.get(i).sendNext(true);
+            Batch batch = active.get(i).takeNext(true);
+            if (batch != null) {
+                records += batch.records();
+                oldest = Math.max(oldest, now - batch.openedNanos());
+                youngest = Math.min(youngest, now - batch.filledNanos());
+                active.get(i).send(batch);
+            }
         }
-        // A single record probably has a caller that waits for it before it sends the next, so do
-        // not delay that one.
-        lastSendNanos = records <= 1 ? now - GAP_NANOS : now;
+        pace.sent(now, records, records == 0 ? 0 : oldest - youngest, overlaps);
     }
 
     private void arm(long atNanos) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class BatchClockTest {
-    private final BatchClock clock = new BatchClock(5_000, 500);
+    private final BatchClock clock = new BatchClock(5_000);
 
     @Test
     void anIdlePublisherSendsAtOnce() {
@@ -14,8 +14,8 @@ class BatchClockTest {
 
     @Test
     void sendsOfPartialBatchesKeepAGap() {
-        assertThat(clock.untilDue(10_000, 10_000, true, 9_900)).isEqualTo(400);
-        assertThat(clock.untilDue(10_400, 10_000, true, 9_900)).isZero();
+        assertThat(clock.untilDue(10_000, 10_000, true, 10_400)).isEqualTo(400);
+        assertThat(clock.untilDue(10_400, 10_000, true, 10_400)).isZero();
     }
 
     @Test
@@ -26,8 +26,8 @@ class BatchClockTest {
 
     @Test
     void theDelayIsAnUpperBound() {
-        BatchClock impatient = new BatchClock(0, 500);
-        assertThat(impatient.untilDue(10_000, 10_000, false, 9_999)).isZero();
-        assertThat(impatient.untilDue(10_000, 10_000, true, 9_999)).isZero();
+        BatchClock impatient = new BatchClock(0);
+        assertThat(impatient.untilDue(10_000, 10_000, false, 10_499)).isZero();
+        assertThat(impatient.untilDue(10_000, 10_000, true, 10_499)).isZero();
     }
 }
