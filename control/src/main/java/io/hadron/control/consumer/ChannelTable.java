@@ -72,19 +72,19 @@ public final class ChannelTable {
      * @param name for people
      * @param credit messages that the consumer takes at first
      * @param reportsTakes whether the consumer reports which messages its application has taken
+     * @param knowsAsides whether the consumer can keep its batch over a push of earlier messages
      */
-    public record Joining(String name, long credit, boolean reportsTakes) {}
+    public record Joining(String name, long credit, boolean reportsTakes, boolean knowsAsides) {}
 
     /** Connects a consumer that does not report takes. */
     public long open(ClientChannel channel, ObjectId group, String name, long credit) {
-        return open(channel, group, new Joining(name, credit, false));
+        return open(channel, group, new Joining(name, credit, false, false));
     }
 
     /** Connects a consumer and answers its subscribe request. Returns the member's number. */
     public long open(ClientChannel channel, ObjectId group, Joining joining) {
         long member = nextMember++;
-        DeliveryChannel opened =
-                new DeliveryChannel(channel, group, member, joining.name(), joining.credit());
+        DeliveryChannel opened = new DeliveryChannel(channel, group, member, joining);
         byMember.put(member, opened);
         leader.step(
                 new ConsumerInput.MemberJoined(group, member, 0, joining.reportsTakes()),

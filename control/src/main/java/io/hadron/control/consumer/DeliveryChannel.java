@@ -47,7 +47,7 @@ final class DeliveryChannel {
     /** Messages that were pushed and are neither settled nor locked. */
     private long unsettled;
 
-    private final SentBatches sent = new SentBatches();
+    private final SentBatches sent;
     private boolean open;
     private boolean closed;
     private volatile boolean awaitingSocket;
@@ -62,16 +62,15 @@ final class DeliveryChannel {
         }
     }
 
-    /**
-     * @param credit of the client; capped
-     */
-    DeliveryChannel(ClientChannel channel, ObjectId group, long member, String name, long credit) {
+    DeliveryChannel(
+            ClientChannel channel, ObjectId group, long member, ChannelTable.Joining joining) {
         this.channel = channel;
         this.session = channel.session();
         this.group = group;
         this.member = member;
-        this.name = name;
-        this.allowance = Math.clamp(credit, 0, MAX_CREDIT);
+        this.name = joining.name();
+        this.sent = new SentBatches(joining.knowsAsides());
+        this.allowance = Math.clamp(joining.credit(), 0, MAX_CREDIT);
     }
 
     /** Changes the client's credit. A negative number takes back unused credit. */
@@ -211,12 +210,12 @@ final class DeliveryChannel {
                             .setCount((int) range.count())
                             .setAttempt(range.attempt()));
         }
+        long from = deliver.ranges().getFirst().from();
+        long to = deliver.ranges().getLast().to();
+        boolean aside = sent.isAside(batches, to - from);
         List<Payload> payload =
-                sent.next(
-                        batches,
-                        deliver.ranges().getFirst().from(),
-                        deliver.ranges().getLast().to());
-        session.push(channel.id(), header.build(), payload);
+                aside ? sent.aside(batches.getFirst(), from, to) : sent.next(batches, from, to);
+        session.push(channel.id(), header.setAside(aside).build(), payload);
     }
 
     /** Ends the channel with an error. */

@@ -8,6 +8,7 @@ import io.hadron.proto.batch.BatchView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the bytes of each push to one consumer: whole batches, excerpts, or none if the consumer
@@ -27,6 +28,47 @@ final class SentBatches {
 
     private long lastEnd = Long.MAX_VALUE;
 
+    /** The base offset of the batch of the last push, if that was an aside; else -1. */
+    private long lastAside = -1;
+
+    private final boolean knowsAsides;
+
+    SentBatches(boolean knowsAsides) {
+        this.knowsAsides = knowsAsides;
+    }
+
+    /**
+     * Whether a push should leave the kept batch with the consumer. Otherwise each retry of an old
+     * message would send its whole batch, and then the kept batch once more. A second push in a row
+     * from the same batch shows that the consumer has moved there.
+     */
+    boolean isAside(List<StoredBatch> batches, long messages) {
+        StoredBatch batch = batches.getFirst();
+        return knowsAsides
+                && batches.size() == 1
+                && batch.baseOffset() < kept
+                && batch.baseOffset() != lastAside
+                && messages * FRACTION <= batch.lastOffset() - batch.baseOffset() + 1;
+    }
+
+    /** Returns the payload of an aside. Takes over a reference of the batch. */
+    List<Payload> aside(StoredBatch batch, long from, long to) {
+        lastAside = batch.baseOffset();
+        Payload excerpt =
+                batch.payload().size() > SMALL_BATCH_BYTES ? excerpt(batch, from, to) : null;
+        return List.of(excerpt == null ? batch.payload() : excerpt);
+    }
+
+    /** Releases the batch if it returns an excerpt. */
+    private static @Nullable Payload excerpt(StoredBatch batch, long from, long to) {
+        ByteBuffer bytes = BatchExcerpt.of(BatchView.of(batch.payload().bytes(), 0), from, to);
+        if (bytes == null) {
+            return null;
+        }
+        batch.payload().release();
+        return new HeapPayload(bytes);
+    }
+
     boolean isKept(StoredBatch batch) {
         return batch.baseOffset() == kept;
     }
@@ -37,24 +79,17 @@ final class SentBatches {
     List<Payload> next(List<StoredBatch> batches, long from, long to) {
         long takenByOthers = from - lastEnd;
         lastEnd = to;
+        lastAside = -1;
         List<Payload> payload = new ArrayList<>(batches.size());
         for (StoredBatch batch : batches) {
             if (isKept(batch)) {
                 batch.payload().release();
                 continue;
             }
-            ByteBuffer excerpt =
-                    isShared(batch, to - from, takenByOthers)
-                            ? BatchExcerpt.of(BatchView.of(batch.payload().bytes(), 0), from, to)
-                            : null;
-            if (excerpt == null) {
-                payload.add(batch.payload());
-                kept = batch.baseOffset();
-            } else {
-                batch.payload().release();
-                payload.add(new HeapPayload(excerpt));
-                kept = -1;
-            }
+            Payload excerpt =
+                    isShared(batch, to - from, takenByOthers) ? excerpt(batch, from, to) : null;
+            payload.add(excerpt == null ? batch.payload() : excerpt);
+            kept = excerpt == null ? batch.baseOffset() : -1;
         }
         return payload;
     }

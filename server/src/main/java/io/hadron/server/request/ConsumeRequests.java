@@ -81,7 +81,8 @@ final class ConsumeRequests {
                             new ChannelTable.Joining(
                                     name,
                                     Integer.toUnsignedLong(header.getCredit()),
-                                    header.getReportsTakes()));
+                                    header.getReportsTakes(),
+                                    header.getKnowsAsides()));
                 });
     }
 

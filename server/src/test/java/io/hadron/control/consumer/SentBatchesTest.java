@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class SentBatchesTest {
     private static final int RECORDS = 200;
-    private final SentBatches sent = new SentBatches();
+    private final SentBatches sent = new SentBatches(true);
 
     private static StoredBatch batch(long base, Compression compression) {
         BatchBuilder builder =
@@ -40,9 +40,11 @@ class SentBatchesTest {
     }
 
     private List<Long> push(long from, long to, StoredBatch... batches) {
+        boolean aside = sent.isAside(List.of(batches), to - from);
         List<Long> offsets = new ArrayList<>();
         BatchReader reader = new BatchReader(new BatchCodec(), 1 << 20);
-        for (Payload payload : sent.next(List.of(batches), from, to)) {
+        for (Payload payload :
+                aside ? sent.aside(batches[0], from, to) : sent.next(List.of(batches), from, to)) {
             BatchView view = BatchView.of(payload.bytes(), 0);
             assertThat(view.hasValidCrc()).isTrue();
             reader.open(view);
@@ -86,5 +88,31 @@ class SentBatchesTest {
         StoredBatch batch = batch(200, Compression.NONE);
         batch.payload().bytes().putLong(101_500, -1);
         assertThat(sent.next(List.of(batch), 300, 302)).containsExactly(batch.payload());
+    }
+
+    @Test
+    void aRetryCostsOneRecordAndLeavesTheKeptBatch() {
+        StoredBatch present = batch(200, Compression.NONE);
+        assertThat(push(200, 202, present)).hasSize(RECORDS);
+        for (int i = 0; i < 2; i++) {
+            assertThat(push(7, 8, batch(0, Compression.NONE))).containsExactly(7L);
+            assertThat(push(202 + i, 203 + i, present)).isEmpty();
+        }
+    }
+
+    @Test
+    void afterASeekTheEarlierBatchIsKept() {
+        push(200, 202, batch(200, Compression.NONE));
+        StoredBatch earlier = batch(0, Compression.LZ4);
+        assertThat(push(0, 2, earlier)).hasSize(RECORDS);
+        assertThat(push(2, 4, earlier)).hasSize(RECORDS);
+        assertThat(push(4, 6, earlier)).isEmpty();
+    }
+
+    @Test
+    void anOlderClientGetsNoAsides() {
+        SentBatches old = new SentBatches(false);
+        old.next(List.of(batch(200, Compression.NONE)), 200, 202);
+        assertThat(old.isAside(List.of(batch(0, Compression.NONE)), 1)).isFalse();
     }
 }

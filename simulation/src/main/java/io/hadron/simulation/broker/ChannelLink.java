@@ -171,7 +171,7 @@ public final class ChannelLink extends SimSession {
                             .open(
                                     channel,
                                     consumerGroup,
-                                    new ChannelTable.Joining("member", CREDIT, true));
+                                    new ChannelTable.Joining("member", CREDIT, true, false));
             onLoss = () -> consumers.channels().close(member, true);
             settler =
                     (number, settlement) ->

@@ -188,7 +188,8 @@ public final class MemberLink extends SimSession {
         consumers = found;
         broker.linked(member.group, 1);
         ChannelTable.Joining joining =
-                new ChannelTable.Joining("member", CREDIT, member.reportsTakes);
+                new ChannelTable.Joining(
+                        "member", CREDIT, member.reportsTakes, member.reportsTakes);
         channelMember =
                 found.channels()
                         .open(new ClientChannel(this, CHANNEL, () -> {}), member.group, joining);
@@ -269,7 +270,9 @@ public final class MemberLink extends SimSession {
             batches.add(lastBatch);
         }
         batches.addAll(copies(payload));
-        lastBatch = batches.getLast();
+        if (!delivery.getAside()) {
+            lastBatch = batches.getLast();
+        }
         var values = new TreeMap<Long, SimRecords.Fetched>();
         batches.forEach(
                 batch -> records.decode(batch.duplicate()).forEach(r -> values.put(r.offset(), r)));

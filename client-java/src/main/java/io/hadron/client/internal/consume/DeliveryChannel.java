@@ -124,6 +124,7 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
                         .setCredit(credit)
                         .setMember(owner.member())
                         .setReportsTakes(true)
+                        .setKnowsAsides(true)
                         .build();
         ReplyHandler reply =
                 new ReplyHandler() {

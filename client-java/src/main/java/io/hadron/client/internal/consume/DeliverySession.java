@@ -196,7 +196,7 @@ final class DeliverySession implements ChannelHandler {
             }
             batches.add(0, kept);
         }
-        if (!batches.isEmpty()) {
+        if (!batches.isEmpty() && !header.getAside()) {
             last = batches.get(batches.size() - 1);
         }
         if (header.getEpoch() > epoch) {
