@@ -47,6 +47,7 @@ public final class ReplicaLog {
     private final DamageWatch damage;
     private final GivenUp givenUp;
     private final Runnable turnEnd = this::endTurn;
+    private final RestlessLogs.Ticked ticked = this::tick;
     private final Deque<ReplicationInput> later = new ArrayDeque<>();
     private final Set<NodeId> members = new TreeSet<>();
     private final Incoming incoming;
@@ -207,7 +208,7 @@ public final class ReplicaLog {
         sender.read();
         queueTurnEnd();
         if (!members.isEmpty() && machine.isRestless()) {
-            services.restless(shard).add(this);
+            services.restless(shard).add(ticked);
         }
     }
 
@@ -249,7 +250,7 @@ public final class ReplicaLog {
     }
 
     /** Wakes the machine. Returns false if it needs no further ticks. */
-    boolean tick() {
+    private boolean tick() {
         if (closed || !machine.isRestless()) {
             return false;
         }
@@ -364,7 +365,7 @@ public final class ReplicaLog {
         damage.close();
         givenUp.close();
         incoming.close();
-        services.restless(shard).remove(this);
+        services.restless(shard).remove(ticked);
         sender.close();
         disk.close();
     }

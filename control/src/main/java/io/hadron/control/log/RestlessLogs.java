@@ -1,7 +1,6 @@
 package io.hadron.control.log;
 
 import io.hadron.control.shard.Shard;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +12,21 @@ import java.util.Set;
 final class RestlessLogs {
     private static final long PERIOD_MS = 200;
 
+    /**
+     * More logs take turns. Ticking tens of thousands takes longer than the period and leaves no
+     * time for their messages. Their answers are late anyway, so their timeouts should stretch.
+     */
+    static final int LOGS_PER_PERIOD = 2_000;
+
+    /** A log that needs ticks. */
+    @FunctionalInterface
+    interface Ticked {
+        /** Returns false if the log needs no further ticks. */
+        boolean tick();
+    }
+
     private final Shard shard;
-    private final Set<ReplicaLog> logs = new LinkedHashSet<>();
+    private final Set<Ticked> logs = new LinkedHashSet<>();
     private boolean scheduled;
 
     RestlessLogs(Shard shard) {
@@ -22,13 +34,13 @@ final class RestlessLogs {
     }
 
     /** Ticks the log until its machine needs no further ticks. */
-    void add(ReplicaLog log) {
+    void add(Ticked log) {
         if (logs.add(log) && !scheduled) {
             schedule();
         }
     }
 
-    void remove(ReplicaLog log) {
+    void remove(Ticked log) {
         logs.remove(log);
     }
 
@@ -39,10 +51,12 @@ final class RestlessLogs {
 
     private void tick() {
         scheduled = false;
-        List<ReplicaLog> due = new ArrayList<>(logs);
-        for (ReplicaLog log : due) {
-            if (!log.tick()) {
-                logs.remove(log);
+        List<Ticked> due = logs.stream().limit(LOGS_PER_PERIOD).toList();
+        for (Ticked log : due) {
+            boolean restless = log.tick();
+            logs.remove(log);
+            if (restless) {
+                logs.add(log);
             }
         }
         if (!logs.isEmpty() && !scheduled) {
