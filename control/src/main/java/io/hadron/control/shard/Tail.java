@@ -13,6 +13,7 @@ public final class Tail {
     private @Nullable StoredBatch[] ring = new StoredBatch[8];
     private int head;
     private int size;
+    private int closings;
 
     Tail(TailCache cache) {
         this.cache = cache;
@@ -64,22 +65,29 @@ public final class Tail {
 
     /** Removes all batches and frees their memory. */
     public void close() {
-        if (size > 0) {
-            cache.forget(this);
+        if (size == 0) {
+            return;
         }
+        for (int i = 0; i < size; i++) {
+            cache.drop(at(i));
+        }
+        closings++;
+        cache.closed(size);
         ring = new StoredBatch[8];
         size = 0;
         head = 0;
     }
 
-    void removeFirst(StoredBatch expected) {
-        if (size == 0 || at(0).baseOffset() != expected.baseOffset()) {
-            throw new IllegalStateException(
-                    "the oldest cached batch is not the oldest of its partition");
-        }
+    int closings() {
+        return closings;
+    }
+
+    StoredBatch removeFirst() {
+        StoredBatch first = at(0);
         ring[head] = null;
         head = (head + 1) & (ring.length - 1);
         size--;
+        return first;
     }
 
     private int indexOf(long offset) {

@@ -20,7 +20,15 @@ public final class TailCache {
     private final ArrayDeque<CachedBatch> byAge = new ArrayDeque<>();
     private long bytes;
 
-    record CachedBatch(Tail owner, StoredBatch batch) {}
+    /** The number of entries of {@link #byAge} whose tail has been closed since. */
+    private int stale;
+
+    /** Stands for the oldest batch of a tail, unless the tail has been closed since. */
+    private record CachedBatch(Tail owner, int closings) {
+        boolean isStale() {
+            return closings != owner.closings();
+        }
+    }
 
     TailCache(long budgetBytes) {
         this.budgetBytes = budgetBytes;
@@ -37,33 +45,41 @@ public final class TailCache {
     }
 
     void added(Tail owner, StoredBatch batch) {
-        byAge.add(new CachedBatch(owner, batch));
+        byAge.add(new CachedBatch(owner, owner.closings()));
         bytes += batch.payload().size() + OVERHEAD_BYTES;
         while (bytes > budgetBytes && !byAge.isEmpty()) {
-            CachedBatch oldest = byAge.remove();
-            oldest.owner.removeFirst(oldest.batch);
-            drop(oldest.batch);
+            dropOldest();
         }
     }
 
-    void forget(Tail owner) {
-        byAge.removeIf(entry -> { // one pass: single removals would shift the remaining entries
-            // each time
-            if (entry.owner != owner) {
-                return false;
-            }
-            drop(entry.batch);
-            return true;
-        });
+    private void dropOldest() {
+        CachedBatch oldest = byAge.remove();
+        if (oldest.isStale()) {
+            stale--;
+        } else {
+            drop(oldest.owner.removeFirst());
+        }
+    }
+
+    /**
+     * Notes that a tail has dropped this many batches. Their entries are removed later and
+     * together, since thousands of tails may close at once.
+     */
+    void closed(int batches) {
+        stale += batches;
+        if (stale > byAge.size() / 2) {
+            byAge.removeIf(CachedBatch::isStale);
+            stale = 0;
+        }
     }
 
     public void clear() {
-        byAge.forEach(entry -> entry.batch.payload().release());
-        byAge.clear();
-        bytes = 0;
+        while (!byAge.isEmpty()) {
+            dropOldest();
+        }
     }
 
-    private void drop(StoredBatch batch) {
+    void drop(StoredBatch batch) {
         bytes -= batch.payload().size() + OVERHEAD_BYTES;
         batch.payload().release();
     }

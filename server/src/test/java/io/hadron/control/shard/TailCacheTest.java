@@ -99,4 +99,24 @@ class TailCacheTest {
         add(one, 60, 1); // it can be used again, from elsewhere
         assertThat(one.firstOffset()).isEqualTo(60);
     }
+
+    @Test
+    void aReopenedTailKeepsItsNewBatchesUntilTheyAreTheOldest() {
+        TailCache cache = new TailCache(4L * (BYTES + 512));
+        Tail one = cache.open();
+        Tail two = cache.open();
+        add(one, 0, 1);
+        for (int i = 0; i < 3; i++) {
+            add(two, i, 1);
+        }
+        one.close();
+        add(one, 60, 1);
+        add(one, 61, 1);
+
+        assertThat(one.firstOffset()).isEqualTo(60);
+        assertThat(two.firstOffset()).isEqualTo(1);
+        cache.clear();
+        assertThat(held()).isZero();
+        assertThat(cache.bytes()).isZero();
+    }
 }
