@@ -38,7 +38,17 @@ public final class LeaderJudge {
     /** The time until the next survey if only the present leader answered, in milliseconds. */
     private static final long ASK_AGAIN_MS = 5_000;
 
+    /** A node with this many terms to establish needs time for their number alone. */
+    static final int MANY_TERMS = 1_000;
+
     private final LeaderSettings settings;
+
+    /** The number of each node's terms that were not established at the last check. */
+    private NavigableMap<NodeId, Integer> backlog = new TreeMap<>();
+
+    /** A version of the metadata that needs no further checks, or -1. */
+    private long restingVersion = -1;
+
     private final NavigableMap<ControlGroupId, Case> cases = new TreeMap<>();
 
     /**
@@ -88,7 +98,11 @@ public final class LeaderJudge {
      */
     public List<ControlGroup> due(MetadataView view, long nowMs) {
         List<ControlGroup> due = new ArrayList<>();
+        if (view.version() == restingVersion) {
+            return due;
+        }
         TreeSet<ControlGroupId> idle = new TreeSet<>();
+        extendPatience(view, nowMs);
         for (ControlGroup group : view.controlGroups()) {
             GroupPair pair = group.isEstablished() ? null : GroupPair.of(view, group.id());
             if (pair != null && idle.add(pair.data().id()) && isOverdue(view, pair, nowMs)) {
@@ -99,7 +113,33 @@ public final class LeaderJudge {
                 .removeIf(entry ->
                         !idle.contains(entry.getKey())
                                 && isForgotten(view, entry.getKey(), entry.getValue(), nowMs));
+        restingVersion = cases.isEmpty() ? view.version() : -1;
         return due;
+    }
+
+    /**
+     * Restarts the time of leaders whose node is working through many terms. Replacing them would
+     * only add to the work.
+     */
+    private void extendPatience(MetadataView view, long nowMs) {
+        NavigableMap<NodeId, Integer> before = backlog;
+        backlog = new TreeMap<>();
+        for (ControlGroup group : view.controlGroups()) {
+            if (!group.isEstablished()) {
+                backlog.merge(group.leader(), 1, Integer::sum);
+            }
+        }
+        before.entrySet()
+                .removeIf(node ->
+                        node.getValue() < MANY_TERMS
+                                || backlog.getOrDefault(node.getKey(), 0) >= node.getValue());
+        for (Case known : cases.values()) {
+            if (known.idleSinceMs >= 0
+                    && known.leader != null
+                    && before.containsKey(known.leader)) {
+                known.idleSinceMs = nowMs;
+            }
+        }
     }
 
     private boolean isOverdue(MetadataView view, GroupPair pair, long nowMs) {
@@ -120,7 +160,7 @@ public final class LeaderJudge {
             known.session = leader.session();
             known.idleSinceMs = nowMs;
         }
-        return nowMs - known.idleSinceMs >= patienceMs(known)
+        return nowMs - known.idleSinceMs >= patienceMs(known) + timeToOpen(leader.id())
                 && (stranded || !others(view, pair).isEmpty());
     }
 
@@ -159,6 +199,12 @@ public final class LeaderJudge {
 
     private static List<NodeId> others(MetadataView view, GroupPair pair) {
         return pair.leaders(node -> isUp(view, node) && !node.equals(pair.leader()));
+    }
+
+    /** A node opens many groups before it establishes the first: it gets a millisecond for each. */
+    private long timeToOpen(NodeId node) {
+        int terms = backlog.getOrDefault(node, 0);
+        return terms < MANY_TERMS ? 0 : terms;
     }
 
     private long patienceMs(Case known) {

@@ -371,4 +371,25 @@ class LeaderJudgeTest {
         assertThat(judge.withoutFailed(rig.scene.state, survey).get(node(1))).isEmpty();
         assertThat(judge.withoutFailed(rig.scene.state, survey).get(node(2))).hasSize(1);
     }
+
+    @Test
+    void aNodeThatWorksThroughManyTermsKeepsThem() {
+        rig.stream("wide", 1_000, 3);
+        rig.stream("wider", 1_000, 3);
+        rig.settle();
+        rig.scene.run(
+                new StartTerms(
+                        rig.partitions().stream()
+                                .map(group -> TermChange.leader(group, node(1)))
+                                .toList()));
+        assertThat(judge(0)).isEmpty();
+        assertThat(judge(11_000)).as("a millisecond more for each term").isEmpty();
+        for (ControlGroup group : rig.partitions().subList(0, 3)) {
+            rig.scene.run(
+                    new ReportEstablished(
+                            node(1), List.of(new GroupTerm(group.id(), group.term()))));
+            assertThat(judge(11_000)).isEmpty();
+        }
+        assertThat(judge(13_000)).as("no progress").hasSize(1_998);
+    }
 }
