@@ -34,8 +34,12 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterDuties implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDuties.class);
-    private static final Rebalancer.Limits LIMITS =
-            new Rebalancer.Limits(Rebalancer.Limits.COPIES, 50, true, true);
+    private static final int LEADER_MOVES = 50;
+
+    /**
+     * A plan looks at all groups, so in a large cluster it may move this fraction of the leaders.
+     */
+    private static final int GROUPS_PER_MOVE = 100;
 
     /** After a change, waits for further ones, to plan once for all of them. */
     private static final long GATHER_MS = 50;
@@ -192,10 +196,13 @@ final class ClusterDuties implements AutoCloseable {
         }
         quiet = 0;
         plannedVersion = view.version();
+        int moves = Math.max(LEADER_MOVES, view.controlGroups().size() / GROUPS_PER_MOVE);
+        Rebalancer.Limits usual =
+                new Rebalancer.Limits(Rebalancer.Limits.COPIES, moves, true, true);
         Rebalancer.Limits limits =
                 awaited.any(view.nodes(), sync::isThere, nowMs())
-                        ? LIMITS.withLeadersAtRest()
-                        : LIMITS;
+                        ? usual.withLeadersAtRest()
+                        : usual;
         PlanInputs now = new PlanInputs(view.version(), limits);
         if (now.equals(atRest)) {
             return;

@@ -126,7 +126,10 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
         timer.scheduleWithFixedDelay(
                 this::lookAround, CUT_OFF_MS, CUT_OFF_MS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(
-                made.stopped()::tick, STOPPED_MS, STOPPED_MS, TimeUnit.MILLISECONDS);
+                () -> made.stopped().tickIfDue(controller.current().controlGroups().size()),
+                STOPPED_MS,
+                STOPPED_MS,
+                TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(leaders::tick, CUT_OFF_MS, CUT_OFF_MS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(
                 couriers.outgoing()::tick, COURIER_MS, COURIER_MS, TimeUnit.MILLISECONDS);

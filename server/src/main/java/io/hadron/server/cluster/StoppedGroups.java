@@ -19,6 +19,8 @@ final class StoppedGroups {
     /** Limit for one message, and for the groups kept of one node. */
     private static final int MAX_GROUPS = 20_000;
 
+    private static final int GROUPS_PER_TICK = 10_000;
+
     private final NodeId self;
     private final Supplier<Set<Long>> own;
     private final BiConsumer<NodeId, NodeMessage> network;
@@ -26,6 +28,8 @@ final class StoppedGroups {
 
     /** The groups last reported to each connected node. */
     private final Map<NodeId, Set<Long>> told = new HashMap<>();
+
+    private int skipped;
 
     StoppedGroups(NodeId self, Supplier<Set<Long>> own, BiConsumer<NodeId, NodeMessage> network) {
         this.self = self;
@@ -42,6 +46,18 @@ final class StoppedGroups {
     synchronized void down(NodeId node) {
         others.remove(node);
         told.remove(node);
+    }
+
+    /**
+     * Calls {@link #tick}, but less often in a large cluster, since a tick looks at every group.
+     *
+     * @param groups number of control groups in the cluster
+     */
+    synchronized void tickIfDue(int groups) {
+        if (++skipped > groups / GROUPS_PER_TICK) {
+            skipped = 0;
+            tick();
+        }
     }
 
     /** Reports changes to the other nodes. Call about once a second. */
