@@ -7,8 +7,8 @@ import java.time.Duration;
  * Settings of a publisher: batching, buffering and retries.
  *
  * @param batchDelay longest time that a record waits for others to fill its batch. Records wait
- *     only while an earlier batch of their partition is unacknowledged: an idle publisher sends at
- *     once.
+ *     while an earlier batch of their partition is unacknowledged, and up to a few milliseconds in
+ *     a steady flow. An idle publisher sends at once.
  * @param batchBytes size at which a batch is sent, in bytes; 1 KiB to 64 MiB. A larger record is
  *     sent in a batch of its own.
  * @param bufferBytes memory for unacknowledged records, in bytes; at least twice {@code batchBytes}

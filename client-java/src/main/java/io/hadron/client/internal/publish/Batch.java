@@ -39,7 +39,9 @@ final class Batch {
     private static final Logger LOG = LoggerFactory.getLogger(Batch.class);
     private static final int KEPT_CALLBACKS = 1 << 16;
 
-    /** A batch with more records is large enough, and need not read the clock for each. */
+    /**
+     * A batch with more records is large enough without a long gap, and stops reading the clock.
+     */
     private static final int TIMED_RECORDS = 48;
 
     private final ByteBuf memory;

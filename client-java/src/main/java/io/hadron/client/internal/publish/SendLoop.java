@@ -80,8 +80,11 @@ final class SendLoop {
         return memory;
     }
 
-    SendPace pace() {
-        return pace;
+    /** Reports that a thread waits for the receipt of a queued record. Any thread. */
+    void callerBlocks() {
+        if (pace.callerBlocks()) {
+            wake();
+        }
     }
 
     Repacking repacking() {
@@ -221,12 +224,11 @@ final class SendLoop {
             return Long.MAX_VALUE;
         }
         long opened = sender.queue().openedNanos();
-        // Records without a key move on to an idle partition, so a steady flow must look at all of
-        // them.
-        boolean idle = pace.isSteady() ? !overlaps : sender.nothingInFlight();
+
         return opened == Long.MIN_VALUE
                 ? Long.MAX_VALUE
-                : clock.untilDue(now, opened, idle, pace.notBeforeNanos());
+                : clock.untilDue(
+                        now, opened, sender.nothingInFlight(), pace.notBeforeNanos(overlaps));
     }
 
     /**
@@ -246,7 +248,9 @@ final class SendLoop {
                 active.get(i).send(batch);
             }
         }
-        pace.sent(now, records, records == 0 ? 0 : oldest - youngest, overlaps);
+        if (records > 0) {
+            pace.sent(now, new SendPace.Sending(records, oldest, youngest, overlaps));
+        }
     }
 
     private void arm(long atNanos) {

@@ -34,7 +34,16 @@ final class SendPace {
     private int busy;
 
     /** Above zero while the long gap holds. A useful wait adds one, a useless wait takes one. */
-    private int credit;
+    private volatile int credit;
+
+    /**
+     * The partly filled batches that left together.
+     *
+     * @param oldestNanos age of their first record
+     * @param youngestNanos age of their last record
+     * @param overlaps whether earlier batches of the publisher were unanswered
+     */
+    record Sending(int records, long oldestNanos, long youngestNanos, boolean overlaps) {}
 
     SendPace(long delayNanos, long nowNanos) {
         longGapNanos = Math.min(LONGEST_GAP_NANOS, delayNanos / 5 * 3);
@@ -43,44 +52,58 @@ final class SendPace {
         nextTrialNanos = nowNanos;
     }
 
-    /** Reports that a thread waits for the receipt of its record. */
-    void callerBlocks() {
-        if (!blocking) {
-            blocking = true;
+    /**
+     * Reports that a thread waits for the receipt of its record.
+     *
+     * @return whether this shortens the present gap
+     */
+    boolean callerBlocks() {
+        if (blocking) {
+            return false;
         }
-    }
-
-    /** Whether records flow steadily, so that waiting makes batches larger. */
-    boolean isSteady() {
-        return credit > 0 && !blocking;
-    }
-
-    /** The earliest time for the next partly filled batch. */
-    long notBeforeNanos() {
-        return blocking && credit > 0 ? lastNanos + SHORT_GAP_NANOS : notBeforeNanos;
+        blocking = true;
+        return credit > 0;
     }
 
     /**
-     * Reports a sending of partly filled batches.
+     * Returns the earliest time for the next partly filled batch of an idle partition.
      *
-     * @param spanNanos time from the first to the last of their records
-     * @param overlaps whether earlier batches of the publisher were unanswered
+     * @param overlaps whether batches of other partitions are unanswered. Records without a key
+     *     move on to an idle partition, so a steady flow gives those answers a little more time
      */
-    void sent(long nowNanos, int records, long spanNanos, boolean overlaps) {
+    long notBeforeNanos(boolean overlaps) {
+        if (credit == 0) {
+            return notBeforeNanos;
+        }
+        return lastNanos
+                + (blocking ? SHORT_GAP_NANOS : overlaps ? 2 * longGapNanos : longGapNanos);
+    }
+
+    /** Reports a sending of partly filled batches. */
+    void sent(long nowNanos, Sending sending) {
         if (blocking) {
             blocking = false;
             endTrial(nowNanos);
-        } else if (credit > 0) {
-            credit = Math.min(MOST_CREDIT, credit + (spanNanos >= longGapNanos / 3 ? 1 : -1));
+        } else if (credit == 0) {
+            considerTrial(nowNanos, sending.records() > 1 || sending.overlaps());
+        } else if (nowNanos - lastNanos > TRIAL_PAUSE_NANOS) {
+            endTrial(nowNanos);
+        } else {
+            int left = credit + (wasUseful(sending) ? 1 : -1);
+            credit = Math.min(MOST_CREDIT, left);
             if (credit == 0) {
                 endTrial(nowNanos);
             }
-        } else {
-            considerTrial(nowNanos, records > 1 || overlaps);
         }
         lastNanos = nowNanos;
         // A single record probably has a caller that waits for it before it sends the next.
-        notBeforeNanos = nowNanos + (credit > 0 ? longGapNanos : records > 1 ? SHORT_GAP_NANOS : 0);
+        notBeforeNanos = nowNanos + (sending.records() > 1 ? SHORT_GAP_NANOS : 0);
+    }
+
+    /** A wait is useful if records kept arriving until shortly before its end. */
+    private boolean wasUseful(Sending sending) {
+        return sending.youngestNanos() < longGapNanos / 3
+                && sending.oldestNanos() - sending.youngestNanos() >= longGapNanos / 3;
     }
 
     private void considerTrial(long nowNanos, boolean crowded) {

@@ -65,9 +65,10 @@ public final class StreamPublisher implements Publisher {
     @Override
     public Receipt publish(Event event) {
         loop.lane().refuseOnClientThread("publish(event)");
-        loop.pace().callerBlocks();
+
         FutureReceipt receipt = new FutureReceipt(name);
         publish(event, receipt);
+        loop.callerBlocks();
         return Calls.await(receipt);
     }
 

@@ -15,9 +15,10 @@ class SendPaceTest {
      */
     private long send(int records, boolean flowing, boolean overlaps) {
         long before = now;
-        now = Math.max(now + 3 * MS / 10, pace.notBeforeNanos());
-        pace.sent(now, records, flowing && records > 1 ? (now - before) * 9 / 10 : 0, overlaps);
-        return pace.notBeforeNanos() - now;
+        now = Math.max(now + 3 * MS / 10, pace.notBeforeNanos(false));
+        long oldest = (now - before) * 9 / 10;
+        pace.sent(now, new SendPace.Sending(records, oldest, flowing ? 0 : oldest, overlaps));
+        return pace.notBeforeNanos(false) - now;
     }
 
     private void flow() {
@@ -37,7 +38,9 @@ class SendPaceTest {
     void aSteadyFlowGetsTheLongGap() {
         assertThat(send(5, true, true)).isEqualTo(MS);
         flow();
-        assertThat(pace.isSteady()).isTrue();
+        assertThat(pace.notBeforeNanos(true))
+                .as("a stuck partition costs one more gap")
+                .isEqualTo(now + 6 * MS);
         assertThat(send(5, false, true)).as("one burst does not end it").isEqualTo(3 * MS);
     }
 
@@ -46,7 +49,7 @@ class SendPaceTest {
         for (int i = 0; i < 16; i++) {
             send(1, false, true);
         }
-        assertThat(pace.isSteady()).isTrue();
+        assertThat(pace.notBeforeNanos(false)).isEqualTo(now + 3 * MS);
     }
 
     @Test
@@ -61,9 +64,8 @@ class SendPaceTest {
     @Test
     void aBlockingCallEndsTheLongGapAtOnce() {
         flow();
-        pace.callerBlocks();
-        assertThat(pace.isSteady()).isFalse();
-        assertThat(pace.notBeforeNanos()).isEqualTo(now + MS);
+        assertThat(pace.callerBlocks()).isTrue();
+        assertThat(pace.notBeforeNanos(true)).isEqualTo(now + MS);
         assertThat(send(1, false, true)).isZero();
     }
 
@@ -72,5 +74,22 @@ class SendPaceTest {
         pace = new SendPace(MS, 0);
         flow();
         assertThat(send(5, true, true)).isEqualTo(MS);
+    }
+
+    @Test
+    void burstsThatEndEarlyInTheGapEndIt() {
+        flow();
+        for (int i = 0; i < 16; i++) {
+            now += 3 * MS;
+            pace.sent(now, new SendPace.Sending(10, 5 * MS / 2, 6 * MS / 5, false));
+        }
+        assertThat(pace.notBeforeNanos(false)).isEqualTo(now + MS);
+    }
+
+    @Test
+    void aPauseEndsTheLongGap() {
+        flow();
+        now += 2_000 * MS;
+        assertThat(send(1, false, false)).isZero();
     }
 }
