@@ -44,7 +44,7 @@ public final class LeaderJudge {
     private final LeaderSettings settings;
 
     /** The number of each node's terms that were not established at the last check. */
-    private NavigableMap<NodeId, Integer> backlog = new TreeMap<>();
+    private final NavigableMap<NodeId, Integer> backlog = new TreeMap<>();
 
     /** A version of the metadata that needs no further checks, or -1. */
     private long restingVersion = -1;
@@ -122,24 +122,33 @@ public final class LeaderJudge {
      * only add to the work.
      */
     private void extendPatience(MetadataView view, long nowMs) {
-        NavigableMap<NodeId, Integer> before = backlog;
-        backlog = new TreeMap<>();
+        TreeSet<NodeId> working = new TreeSet<>();
+        cases.forEach((id, known) -> {
+            ControlGroup group = view.controlGroup(id);
+            if (known.idleSinceMs >= 0
+                    && group != null
+                    && group.leader().equals(known.leader)
+                    && timeToOpen(group.leader()) > 0
+                    && isEstablished(view, id)) {
+                working.add(group.leader());
+            }
+        });
+        for (Case known : cases.values()) {
+            if (known.idleSinceMs >= 0 && known.leader != null && working.contains(known.leader)) {
+                known.idleSinceMs = nowMs;
+            }
+        }
+        backlog.clear();
         for (ControlGroup group : view.controlGroups()) {
             if (!group.isEstablished()) {
                 backlog.merge(group.leader(), 1, Integer::sum);
             }
         }
-        before.entrySet()
-                .removeIf(node ->
-                        node.getValue() < MANY_TERMS
-                                || backlog.getOrDefault(node.getKey(), 0) >= node.getValue());
-        for (Case known : cases.values()) {
-            if (known.idleSinceMs >= 0
-                    && known.leader != null
-                    && before.containsKey(known.leader)) {
-                known.idleSinceMs = nowMs;
-            }
-        }
+    }
+
+    private static boolean isEstablished(MetadataView view, ControlGroupId id) {
+        GroupPair pair = GroupPair.of(view, id);
+        return pair != null && pair.isEstablished();
     }
 
     private boolean isOverdue(MetadataView view, GroupPair pair, long nowMs) {
@@ -262,7 +271,7 @@ public final class LeaderJudge {
             }
             if (onlyLeaderAnswers(view, pair, survey)) {
                 long again = Math.min(ASK_AGAIN_MS, settings.patienceMs());
-                known.idleSinceMs = nowMs - patienceMs(known) + again;
+                known.idleSinceMs = nowMs - patienceMs(known) - timeToOpen(pair.leader()) + again;
                 continue;
             }
             NodeId next =
