@@ -51,6 +51,7 @@
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.26.2</jnats.version>
+    <rabbitmq-stream.version>1.13.2</rabbitmq-stream.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
@@ -299,6 +300,18 @@
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>
         <version>${jnats.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.rabbitmq</groupId>
+        <artifactId>stream-client</artifactId>
+        <version>${rabbitmq-stream.version}</version>
+        <exclusions>
+          <!-- The driver of the benchmark is only compiled against it. -->
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
 
       <dependency>

@@ -50,6 +50,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- The same for bench/rabbitmq-peer. -->
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>stream-client</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -2,6 +2,7 @@ package io.hadron.bench;
 
 import io.hadron.bench.load.ConsumeLoad;
 import io.hadron.bench.load.EndToEndLoad;
+import io.hadron.bench.load.IdleConnections;
 import io.hadron.bench.load.LoadDriver;
 import io.hadron.bench.load.LoadResult;
 import io.hadron.bench.load.LoadSpec;
@@ -70,9 +71,23 @@ abstract sealed class LoadCommand implements Callable<Integer> {
                                 + " must be empty before.")
         boolean verify;
 
+        @Option(
+                names = "--idle-connections",
+                description = "Number of connections that stay open without work meanwhile.")
+        int idleConnections;
+
         @Override
         LoadResult run(LoadSpec spec, LoadDriver driver, Stopwatch watch) {
-            return new ProduceLoad(spec, driver, verify).run(watch);
+            ProduceLoad produce = new ProduceLoad(spec, driver, verify);
+            if (idleConnections <= 0) {
+                return produce.run(watch);
+            }
+            try (IdleConnections idle =
+                    IdleConnections.open(driver.idleClient(), idleConnections)) {
+                LoadResult result = produce.run(watch);
+                idle.check();
+                return result;
+            }
         }
     }
 

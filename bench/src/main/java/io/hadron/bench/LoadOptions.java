@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
 /** The options of the commands produce, consume and e2e. */
 final class LoadOptions {
     private static final String KAFKA_DRIVER = "io.hadron.bench.kafka.KafkaDriver";
+    private static final String RABBIT_DRIVER = "io.hadron.bench.rabbitmq.RabbitDriver";
     private static final String NATS_DRIVER = "io.hadron.bench.nats.NatsDriver";
 
     @Option(
@@ -152,6 +153,9 @@ final class LoadOptions {
     @Option(names = "--nats", hidden = true, description = "The broker is NATS JetStream.")
     boolean nats;
 
+    @Option(names = "--rabbitmq", hidden = true, description = "The broker is RabbitMQ.")
+    boolean rabbitmq;
+
     @Option(names = "--topic-config", hidden = true, description = "Setting of a Kafka topic.")
     Map<String, String> topicConfig = new LinkedHashMap<>();
 
@@ -175,6 +179,9 @@ final class LoadOptions {
     LoadDriver driver(LoadSpec spec) {
         if (kafka) {
             return peerDriver(KAFKA_DRIVER, spec);
+        }
+        if (rabbitmq) {
+            return peerDriver(RABBIT_DRIVER, spec);
         }
         return nats ? peerDriver(NATS_DRIVER, spec) : new HadronDriver(spec);
     }

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 
 /** The loads for comparisons of clusters: three replicas, acknowledged by a majority. */
 final class ClusterSessions {
+    private static final String AGAINST_DEFAULT = "fsync, against Kafka without";
     private static final Bar THREE_TIMES = new Bar.RatioAtLeast(3.0);
     private static final Bar HALF_MORE = new Bar.RatioAtLeast(1.5);
     private static final Bar EQUAL = new Bar.RatioAtLeast(1.0);
@@ -33,24 +34,39 @@ final class ClusterSessions {
                                 "produce-always-fsync",
                                 Durability.BOTH,
                                 sizes.produce("always-fsync", "fsync on both sides", THREE_TIMES)),
+                        sizes.againstDefault("64KiB", 2.0),
+                        sizes.againstDefault("512KiB", 2.5),
                         new Session(
-                                "produce-always",
-                                Durability.ALL_BUT_KAFKA,
-                                sizes.alwaysAgainstDefault()),
+                                "produce-always-lz4", Durability.ALL_BUT_KAFKA, sizes.compressed()),
                         new Session(
                                 "produce-os",
                                 Durability.NEITHER,
-                                sizes.produce("os", "ack from the page cache", HALF_MORE)),
+                                sizes.produce("os", "ack from the page cache", HALF_MORE).stream()
+                                        .map(step -> step.withCpu(new Bar.RatioAtMost(1.0)))
+                                        .toList()),
                         new Session("latency", Durability.ALL_BUT_KAFKA, sizes.latency()),
+                        new CommonSteps(quick).handler(),
                         new TransactionSteps(quick, true).session()),
                 wanted);
     }
 
-    private List<Step> alwaysAgainstDefault() {
-        String how = "fsync, against Kafka without";
-        List<Step> steps = new ArrayList<>(produce("always", how, EQUAL));
+    /** Each batch size has its own session, so that both get a figure of the first minute. */
+    private Session againstDefault(String batch, double ratio) {
+        Step step =
+                step(
+                        "always",
+                        AGAINST_DEFAULT,
+                        batch,
+                        new Bar.RatioAtLeast(ratio),
+                        "none",
+                        "random");
+        return new Session(step.id(), Durability.ALL_BUT_KAFKA, List.of(step));
+    }
+
+    private List<Step> compressed() {
+        List<Step> steps = new ArrayList<>();
         for (String batch : List.of("64KiB", "512KiB")) {
-            steps.add(step("always-lz4", how + ", lz4", batch, EQUAL, "lz4", "json"));
+            steps.add(step("always-lz4", AGAINST_DEFAULT + ", lz4", batch, EQUAL, "lz4", "json"));
         }
         return steps;
     }
@@ -84,27 +100,28 @@ final class ClusterSessions {
             arguments.addAll(List.of("--rate", Integer.toString(rate)));
             steps.add(
                     new Step(
-                            "latency-" + rate,
-                            "p99 ack latency at " + rate + " records/s, fsync, Kafka without",
-                            Metric.P99_MS,
-                            SAME_LATENCY,
-                            List.of(),
-                            arguments));
+                                    "latency-" + rate,
+                                    "p99 ack latency at "
+                                            + rate
+                                            + " records/s, fsync, Kafka without",
+                                    Metric.P99_MS,
+                                    rate == 5_000 ? SAME_LATENCY : new Bar.RatioAtMost(0.3),
+                                    List.of(),
+                                    arguments)
+                            .withCpu(rate == 5_000 ? Sessions.LESS_CPU : new Bar.None()));
         }
         List<String> single =
                 new ArrayList<>(Sessions.produce(20_000, 40_000, "64KiB", "none", "random"));
         single.addAll(List.of("--one-by-one", "--linger", "0ms"));
         steps.add(
                 new Step(
-                        "one-by-one",
-                        "one record at a time, fsync, Kafka without",
-                        Metric.P50_MS,
-                        ONE_BY_ONE_MS,
-                        List.of(),
-                        single,
-                        new Step.Nats(
-                                "one record at a time, fsync, against NATS JetStream with fsync",
-                                SAME_LATENCY)));
+                                "one-by-one",
+                                "one record at a time, fsync, Kafka without",
+                                Metric.P50_MS,
+                                ONE_BY_ONE_MS,
+                                List.of(),
+                                single)
+                        .and(Side.NATS, Metric.P50_MS, SAME_LATENCY));
         return steps;
     }
 }

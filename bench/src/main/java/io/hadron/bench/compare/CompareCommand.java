@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
                     + " settings.",
             "With --nodes 3, also measures NATS JetStream with one record at a time, if"
                     + " nats-server is on the PATH.",
+            "With one node, also measures RabbitMQ streams, if rabbitmq-server is installed.",
             "Exits with 0 if all conditions (bars) are met and no record is missing."
         })
 public final class CompareCommand implements Callable<Integer> {
@@ -31,6 +32,8 @@ public final class CompareCommand implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int QUICK_ROUNDS = 3;
     private static final int ROUNDS = 5;
+    private static final String NO_RABBIT =
+            "RabbitMQ: not measured, since rabbitmq-server is not installed";
     private static final String NO_NATS =
             "NATS: not measured, since nats-server is not on the PATH (Debian installs it in"
                     + " /usr/sbin)";
@@ -56,12 +59,20 @@ public final class CompareCommand implements Callable<Integer> {
     int rounds;
 
     @Option(
+            names = "--loads",
+            description =
+                    "Most loads of a step in one run, until the broker stops improving (${DEFAULT-VALUE}).")
+    int loads = Series.MOST;
+
+    @Option(
             names = "--nodes",
             defaultValue = "1",
             description = "Nodes of each broker: 1, or 3 with three replicas (${DEFAULT-VALUE}).")
     int nodes;
 
-    @Option(names = "--skip", description = "Skip one of the brokers: hadron, kafka or nats.")
+    @Option(
+            names = "--skip",
+            description = "Skip one of the brokers: hadron, kafka, nats or rabbitmq.")
     @Nullable Side skip;
 
     @Option(
@@ -76,7 +87,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--work-dir",
             description =
-                    "Directory for data, with at least 10 GB of free space (default: a temporary"
+                    "Directory for data, with at least 40 GB of free space (default: a temporary"
                             + " directory).")
     @Nullable Path workDir;
 
@@ -96,6 +107,9 @@ public final class CompareCommand implements Callable<Integer> {
         if (nodes != 1 && nodes != 3) {
             throw new ParameterException(spec.commandLine(), "--nodes must be 1 or 3");
         }
+        if (loads < 1) {
+            throw new ParameterException(spec.commandLine(), "--loads must be at least 1");
+        }
         Path home = Path.of(System.getProperty("hadron.home", "."));
         Path script = Path.of(System.getProperty("hadron.launcher", home + "/hadron"));
         Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
@@ -104,7 +118,7 @@ public final class CompareCommand implements Callable<Integer> {
                         .toRealPath();
         Comparison.Settings settings =
                 new Comparison.Settings(
-                        rounds > 0 ? rounds : quick ? QUICK_ROUNDS : ROUNDS, patience, work);
+                        rounds > 0 ? rounds : quick ? QUICK_ROUNDS : ROUNDS, loads, patience, work);
         try {
             Report result = compare(home, script, settings);
             System.out.println(
@@ -133,14 +147,17 @@ public final class CompareCommand implements Callable<Integer> {
             launchers.add(kafka);
         }
         List<String> leftOut = new ArrayList<>();
-        if (skip != Side.NATS && sessions.stream().anyMatch(s -> !s.steps(Side.NATS).isEmpty())) {
+        if (takesPart(Side.RABBITMQ, sessions)) {
+            RabbitLauncher.find(home).ifPresentOrElse(launchers::add, () -> leftOut.add(NO_RABBIT));
+        }
+        if (takesPart(Side.NATS, sessions)) {
             NatsLauncher.find(home).ifPresentOrElse(launchers::add, () -> leftOut.add(NO_NATS));
         }
         leftOut.forEach(System.err::println);
         Comparison comparison = new Comparison(settings, launchers, System.err::println);
         comparison.run(sessions);
-        Bar cpu = new Bar.RatioAtMost(nodes > 1 ? 1.0 : 1.5);
-        List<Row> rows = new ArrayList<>(Rows.of(sessions, comparison.measured(), cpu));
+
+        List<Row> rows = new ArrayList<>(Rows.of(sessions, comparison.measured()));
         if (nodes == 1 && skip != Side.HADRON) {
             rows.addAll(ofOneNode(script, kafka, settings));
         }
@@ -151,6 +168,11 @@ public final class CompareCommand implements Callable<Integer> {
         if (nodes > 1 && skip != Side.HADRON && wanted("rebuild")) {
             HadronLauncher cluster = new HadronLauncher(script, "", nodes);
             rows.addAll(new RebuiltNode(cluster, settings.work(), quick).run());
+        }
+        if (nodes > 1 && skip != Side.HADRON && wanted("partitions")) {
+            rows.addAll(
+                    new ManyPartitions(new HadronLauncher(script, "", nodes), settings.work())
+                            .run());
         }
         return new Report(
                 Instant.now(),
@@ -163,22 +185,30 @@ public final class CompareCommand implements Callable<Integer> {
                 comparison.problems());
     }
 
+    private boolean takesPart(Side side, List<Session> sessions) {
+        return skip != side
+                && sessions.stream().anyMatch(session -> !session.steps(side).isEmpty());
+    }
+
     private List<Session> sessions() {
         List<Session> sessions =
                 nodes > 1
                         ? ClusterSessions.of(quick, this::wanted)
                         : Sessions.of(quick, this::wanted);
-        List<String> alone = nodes > 1 ? List.of("idle", "rebuild") : List.of("start", "retention");
+        List<String> alone =
+                nodes > 1
+                        ? List.of("idle", "rebuild", "partitions")
+                        : List.of("start", "retention");
         if (sessions.isEmpty() && (skip == Side.HADRON || alone.stream().noneMatch(this::wanted))) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--only matches no measurement with "
                             + nodes
                             + (nodes == 1 ? " node" : " nodes")
-                            + "; try produce, latency, tx"
+                            + "; try produce, latency, handler, tx"
                             + (nodes == 1
-                                    ? ", consume, start or retention"
-                                    : ", one-by-one, idle or rebuild"));
+                                    ? ", consume, small, connections, start or retention"
+                                    : ", one-by-one, idle, rebuild or partitions"));
         }
         return sessions;
     }

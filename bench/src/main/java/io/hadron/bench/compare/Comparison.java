@@ -17,15 +17,16 @@ final class Comparison {
      * Settings of a comparison.
      *
      * @param rounds measured runs of each broker
+     * @param loads most loads of a step in one run
      * @param patienceSeconds longest wait for other processes before a session, in seconds
      * @param work directory for data and logs
      */
-    record Settings(int rounds, long patienceSeconds, Path work) {}
+    record Settings(int rounds, int loads, long patienceSeconds, Path work) {}
 
     private final Settings settings;
     private final List<Launcher> launchers;
     private final Consumer<String> progress;
-    private final List<Measurement> measured = new ArrayList<>();
+    private final List<Series> measured = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     Comparison(Settings settings, List<Launcher> launchers, Consumer<String> progress) {
@@ -47,7 +48,7 @@ final class Comparison {
         }
     }
 
-    List<Measurement> measured() {
+    List<Series> measured() {
         return List.copyOf(measured);
     }
 
@@ -76,11 +77,14 @@ final class Comparison {
             LoadRunner runner =
                     new LoadRunner(launcher, broker, session.fsync(launcher.side()), dir, memory);
             for (Step step : steps) {
-                Measurement result = measure(runner, step);
-                progress.accept(line(round, result));
+                Series series =
+                        Series.run(
+                                step.metric(),
+                                round == 0 ? 1 : settings.loads(),
+                                step.equals(steps.getFirst()),
+                                () -> load(runner, step, round));
                 if (round > 0) {
-                    note(result);
-                    measured.add(result);
+                    measured.add(series);
                 }
             }
         } catch (RuntimeException e) {
@@ -89,6 +93,15 @@ final class Comparison {
             problems.add(problem);
         }
         Directories.delete(dir);
+    }
+
+    private Measurement load(LoadRunner runner, Step step, int round) {
+        Measurement result = measure(runner, step);
+        progress.accept(line(round, result));
+        if (round > 0) {
+            note(result);
+        }
+        return result;
     }
 
     private Measurement measure(LoadRunner runner, Step step) {
@@ -133,13 +146,14 @@ final class Comparison {
     private static String line(int round, Measurement m) {
         return String.format(
                 Locale.ROOT,
-                "%s %-28s %-6s %8.1f MiB/s %,9.0f rec/s p99 %7.2f ms client %5.2f broker %5.2f CPU"
+                "%s %-28s %-8s %6.1f MiB/s %,9.0f rec/s p50 %6.2f p99 %7.2f ms client %5.2f broker %5.2f CPU"
                         + " s/M %5.0f MiB others %2.0f%%",
                 round == 0 ? "warm-up" : "run " + round + "  ",
                 m.step(),
                 m.side(),
                 m.result().mibPerSecond(),
                 m.result().recordsPerSecond(),
+                m.result().latency().p50(),
                 m.result().latency().p99(),
                 m.result().clientCpuSecondsPerMillion(),
                 m.brokerCpuSecondsPerMillion(),

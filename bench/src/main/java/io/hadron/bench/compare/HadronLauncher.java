@@ -20,6 +20,9 @@ final class HadronLauncher implements Launcher {
 
     private static final String REPLICAS = "3";
 
+    /** The default of 10,000 would leave no room beside the idle connections. */
+    private static final String MOST_CONNECTIONS = "11000";
+
     private final Path launcher;
     private final String moreConfig;
     private final int nodes;
@@ -102,6 +105,10 @@ final class HadronLauncher implements Launcher {
         return dir.resolve("data").resolve("node-" + node);
     }
 
+    private static Path configFile(Path dir, int node) {
+        return dir.resolve("hadron-" + node + ".yaml");
+    }
+
     private static String cluster(List<String> members) {
         return """
         peer: {port: %d}
@@ -113,8 +120,12 @@ final class HadronLauncher implements Launcher {
     }
 
     private Child start(Path dir, int node, String text) {
-        Path config = dir.resolve("hadron-" + node + ".yaml");
-        write(config, text);
+        write(configFile(dir, node), text);
+        return restart(dir, node);
+    }
+
+    /** Starts a node with the configuration and the data that it has in this directory. */
+    Child restart(Path dir, int node) {
         Child child =
                 Child.start(
                         List.of(
@@ -122,8 +133,14 @@ final class HadronLauncher implements Launcher {
                                 "server",
                                 "start",
                                 "--config",
-                                config.toString()),
-                        Map.of("HADRON_NO_BUILD", "1", "HADRON_HEAP", String.join(" ", HEAP)),
+                                configFile(dir, node).toString()),
+                        Map.of(
+                                "HADRON_NO_BUILD",
+                                "1",
+                                "HADRON_HEAP",
+                                String.join(" ", HEAP),
+                                "HADRON_LIMITS_MAX_CONNECTIONS",
+                                MOST_CONNECTIONS),
                         dir.resolve("broker-" + node + ".log"));
         child.awaitLine("ready");
         return child;

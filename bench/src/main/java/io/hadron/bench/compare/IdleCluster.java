@@ -84,7 +84,7 @@ final class IdleCluster {
         return taken;
     }
 
-    private static double sample(Broker broker) {
+    static double sample(Broker broker) {
         double before = broker.cpuSeconds();
         long start = System.nanoTime();
         Pause.ms(SAMPLE_MS);

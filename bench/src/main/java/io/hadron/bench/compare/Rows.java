@@ -2,118 +2,124 @@ package io.hadron.bench.compare;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Converts measurements to the lines of a report. */
 final class Rows {
-    private Rows() {}
+    private final List<Step> steps;
+    private final List<Series> measured;
+    private final List<Row> rows = new ArrayList<>();
+
+    private Rows(List<Session> sessions, List<Series> measured) {
+        this.steps = sessions.stream().flatMap(session -> session.steps().stream()).toList();
+        this.measured = measured;
+    }
 
     /**
-     * Returns first the values that the steps compare, then the CPU time of brokers and clients,
-     * then the brokers' memory.
-     *
-     * @param cpu condition for the broker's CPU time when it acknowledges without fsync
+     * Returns the steady figures, then those of brokers that have just started, then CPU time and
+     * memory in the steady state.
      */
-    static List<Row> of(List<Session> sessions, List<Measurement> measured, Bar cpu) {
-        List<Row> rows = new ArrayList<>();
-        List<Row> brokerCpu = new ArrayList<>();
-        List<Row> clientCpu = new ArrayList<>();
-        List<Row> memory = new ArrayList<>();
-        for (Session session : sessions) {
-            for (Step step : session.steps()) {
+    static List<Row> of(List<Session> sessions, List<Series> measured) {
+        Rows all = new Rows(sessions, measured);
+        all.steps.forEach(all::addGoals);
+        costOfTransactions(all.rows).ifPresent(all.rows::add);
+        all.steps.forEach(all::addFirstMinute);
+        all.addCost("broker CPU", "s/million", Step::cpu, Measurement::brokerCpuSecondsPerMillion);
+        all.addCost(
+                "client CPU",
+                "s/million",
+                _ -> new Bar.None(),
+                m -> m.result().clientCpuSecondsPerMillion());
+        all.addCost(
+                "all CPU",
+                "s/million",
+                _ -> new Bar.None(),
+                m -> m.brokerCpuSecondsPerMillion() + m.result().clientCpuSecondsPerMillion());
+        all.addCost("broker RSS", "MiB", _ -> new Bar.None(), Measurement::brokerMib);
+        return all.rows;
+    }
+
+    /** A broker other than Kafka gets a line only if it was measured. */
+    private void addGoals(Step step) {
+        for (Step.Goal goal : step.goals()) {
+            ToDoubleFunction<Measurement> figure = m -> goal.metric().of(m.result());
+            Samples other = samples(steady(step, goal.other()), figure);
+            if (goal.other() == Side.KAFKA || !other.isEmpty()) {
                 rows.add(
-                        row(
-                                step,
-                                "",
-                                step.metric().unit(),
-                                step.bar(),
-                                m -> step.metric().of(m.result()),
-                                measured));
-                againstNats(step, measured).ifPresent(rows::add);
-                boolean held =
-                        session.durability() == Session.Durability.NEITHER
-                                && step.metric() == Metric.MIB_PER_SECOND
-                                && step.id().startsWith("produce");
-                brokerCpu.add(
-                        row(
-                                step,
-                                "broker CPU: ",
-                                "s/million",
-                                held ? cpu : new Bar.None(),
-                                Measurement::brokerCpuSecondsPerMillion,
-                                measured));
-                clientCpu.add(
-                        row(
-                                step,
-                                "client CPU: ",
-                                "s/million",
-                                new Bar.None(),
-                                m -> m.result().clientCpuSecondsPerMillion(),
-                                measured));
-                memory.add(
-                        row(
-                                step,
-                                "broker RSS: ",
-                                "MiB",
-                                new Bar.None(),
-                                Measurement::brokerMib,
-                                measured));
+                        new Row(
+                                id(step, goal),
+                                step.title(),
+                                goal.metric().unit(),
+                                samples(steady(step, Side.HADRON), figure),
+                                other,
+                                goal.bar(),
+                                goal.other()));
             }
         }
-        costOfTransactions(rows).ifPresent(rows::add);
-        rows.addAll(brokerCpu);
-        rows.addAll(clientCpu);
-        rows.addAll(memory);
-        return rows;
     }
 
-    /** Returns the comparison with NATS; empty = NATS was not measured. */
-    private static Optional<Row> againstNats(Step step, List<Measurement> measured) {
-        Samples nats = samples(step, Side.NATS, m -> step.metric().of(m.result()), measured);
-        if (step.nats() == null || nats.isEmpty()) {
-            return Optional.empty();
+    private static String id(Step step, Step.Goal goal) {
+        if (goal.equals(step.goals().getFirst())) {
+            return step.id();
         }
-        return Optional.of(
-                new Row(
-                        step.id() + "-nats",
-                        step.nats().title(),
-                        step.metric().unit(),
-                        samples(step, Side.HADRON, m -> step.metric().of(m.result()), measured),
-                        nats,
-                        step.nats().bar(),
-                        Side.NATS));
+        Enum<?> difference = goal.other() == Side.KAFKA ? goal.metric() : goal.other();
+        return step.id() + "-" + difference.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Row row(
-            Step step,
-            String prefix,
+    private void addFirstMinute(Step step) {
+        ToDoubleFunction<Measurement> figure = m -> step.metric().of(m.result());
+        Samples hadron = samples(first(step, Side.HADRON), figure);
+        if (!hadron.isEmpty()) {
+            rows.add(
+                    new Row(
+                            "first-minute-" + step.id(),
+                            "first minute: " + step.title(),
+                            step.metric().unit(),
+                            hadron,
+                            samples(first(step, Side.KAFKA), figure),
+                            new Bar.None()));
+        }
+    }
+
+    private void addCost(
+            String name,
             String unit,
-            Bar bar,
-            ToDoubleFunction<Measurement> figure,
-            List<Measurement> measured) {
-        String id =
-                prefix.isEmpty()
-                        ? step.id()
-                        : prefix.replace(": ", "-").replace(' ', '-') + step.id();
-        return new Row(
-                id,
-                prefix + step.title(),
-                unit,
-                samples(step, Side.HADRON, figure, measured),
-                samples(step, Side.KAFKA, figure, measured),
-                bar);
+            Function<Step, Bar> bar,
+            ToDoubleFunction<Measurement> figure) {
+        for (Step step : steps) {
+            rows.add(
+                    new Row(
+                            name.replace(' ', '-') + "-" + step.id(),
+                            name + ": " + step.title(),
+                            unit,
+                            samples(steady(step, Side.HADRON), figure),
+                            samples(steady(step, Side.KAFKA), figure),
+                            bar.apply(step)));
+        }
     }
 
-    /** Returns the values of a step. Disturbed runs count only if there are no others. */
-    private static Samples samples(
-            Step step, Side side, ToDoubleFunction<Measurement> figure, List<Measurement> all) {
-        List<Measurement> mine =
-                all.stream().filter(m -> m.step().equals(step.id()) && m.side() == side).toList();
-        List<Measurement> clean = mine.stream().filter(m -> !m.spoiled()).toList();
+    private List<Measurement> steady(Step step, Side side) {
+        return series(step, side).stream().map(Series::steady).toList();
+    }
+
+    private List<Measurement> first(Step step, Side side) {
+        return series(step, side).stream().filter(Series::fresh).map(Series::first).toList();
+    }
+
+    private List<Series> series(Step step, Side side) {
+        return measured.stream()
+                .filter(s -> s.first().step().equals(step.id()) && s.first().side() == side)
+                .toList();
+    }
+
+    /** Disturbed runs count only if there are no others. */
+    private static Samples samples(List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
+        List<Measurement> clean = runs.stream().filter(m -> !m.spoiled()).toList();
         return new Samples(
-                (clean.isEmpty() ? mine : clean)
-                        .stream().map(m -> figure.applyAsDouble(m)).toList());
+                (clean.isEmpty() ? runs : clean).stream().map(figure::applyAsDouble).toList());
     }
 
     /** Compares Hadron with itself, if both measurements were made. */

@@ -31,7 +31,7 @@ record Session(String id, Durability durability, List<Step> steps) {
 
     /** Returns the steps for this broker. */
     List<Step> steps(Side side) {
-        return steps.stream().filter(step -> side != Side.NATS || step.nats() != null).toList();
+        return steps.stream().filter(step -> step.runsOn(side)).toList();
     }
 
     /** Returns a copy with only the wanted steps. */

@@ -8,11 +8,16 @@ import java.util.function.Predicate;
 /** The loads for comparisons of single brokers. */
 final class Sessions {
     private static final Bar TWICE = new Bar.RatioAtLeast(2.0);
+    private static final Bar THREE_TIMES = new Bar.RatioAtLeast(3.0);
     private static final Bar EQUAL = new Bar.RatioAtLeast(1.0);
     private static final Bar MOST = new Bar.RatioAtLeast(0.8);
     private static final Bar HALF_LATENCY = new Bar.RatioAtMost(0.5);
     private static final Bar SAME_LATENCY = new Bar.RatioAtMost(1.0);
+    private static final Bar CPU = new Bar.RatioAtMost(1.5);
     private static final List<String> NO_FILLER = List.of();
+
+    /** The condition for the CPU time of brokers at the lower of the two fixed rates. */
+    static final Bar LESS_CPU = new Bar.RatioAtMost(0.8);
 
     private final boolean quick;
 
@@ -28,9 +33,11 @@ final class Sessions {
      */
     static List<Session> of(boolean quick, Predicate<String> wanted) {
         Sessions sizes = new Sessions(quick);
+        CommonSteps common = new CommonSteps(quick);
         List<Session> all =
                 List.of(
-                        new Session("produce-always", Durability.BOTH, sizes.produceAlways()),
+                        sizes.produceAlways("64KiB"),
+                        sizes.produceAlways("512KiB"),
                         new Session(
                                 "produce-os",
                                 Durability.NEITHER,
@@ -48,6 +55,9 @@ final class Sessions {
                                 Durability.NEITHER,
                                 sizes.latency("os", SAME_LATENCY)),
                         new Session("consume", Durability.NEITHER, sizes.consume()),
+                        common.handler(),
+                        common.smallRequests(),
+                        common.idleConnections(),
                         new TransactionSteps(quick, false).session());
         return chosen(all, wanted);
     }
@@ -60,37 +70,41 @@ final class Sessions {
                 .toList();
     }
 
-    private List<Step> produceAlways() {
-        long records = quick ? 1_000_000 : 2_000_000;
-        List<Step> steps = new ArrayList<>();
-        for (String batch : List.of("64KiB", "512KiB")) {
-            steps.add(
-                    new Step(
-                            "produce-always-" + batch,
-                            "produce, fsync before ack, batches of " + batch,
-                            Metric.MIB_PER_SECOND,
-                            TWICE,
-                            NO_FILLER,
-                            produce(records, 400_000, batch, "none", "random")));
-        }
-        return steps;
+    private Session produceAlways(String batch) {
+        Step step =
+                new Step(
+                        "produce-always-" + batch,
+                        "produce, fsync before ack, batches of " + batch,
+                        Metric.MIB_PER_SECOND,
+                        THREE_TIMES,
+                        NO_FILLER,
+                        produce(quick ? 1_000_000 : 2_000_000, 400_000, batch, "none", "random"));
+        return new Session(step.id(), Durability.BOTH, List.of(step));
     }
 
     private List<Step> produceOs(String compression, String payload) {
         long records = quick ? 2_000_000 : 4_000_000;
         List<Step> steps = new ArrayList<>();
         for (String batch : List.of("64KiB", "512KiB")) {
-            steps.add(
+            Step step =
                     new Step(
-                            "produce-os-" + compression + "-" + batch,
-                            "produce, ack from the page cache, "
-                                    + (compression.equals("none") ? "no compression" : compression)
-                                    + ", batches of "
-                                    + batch,
-                            Metric.MIB_PER_SECOND,
-                            EQUAL,
-                            NO_FILLER,
-                            produce(records, 1_000_000, batch, compression, payload)));
+                                    "produce-os-" + compression + "-" + batch,
+                                    "produce, ack from the page cache, "
+                                            + (compression.equals("none")
+                                                    ? "no compression"
+                                                    : compression)
+                                            + ", batches of "
+                                            + batch,
+                                    Metric.MIB_PER_SECOND,
+                                    EQUAL,
+                                    NO_FILLER,
+                                    produce(records, 1_000_000, batch, compression, payload))
+                            .withCpu(CPU);
+            boolean withRabbit = compression.equals("none") && batch.equals("64KiB");
+            steps.add(
+                    withRabbit
+                            ? step.and(Side.RABBITMQ, Metric.MIB_PER_SECOND, new Bar.None())
+                            : step);
         }
         return steps;
     }
@@ -105,12 +119,13 @@ final class Sessions {
             arguments.addAll(List.of("--rate", Integer.toString(rate)));
             steps.add(
                     new Step(
-                            "latency-" + mode + "-" + rate,
-                            "p99 ack latency at " + rate + " records/s, " + mode,
-                            Metric.P99_MS,
-                            bar,
-                            NO_FILLER,
-                            arguments));
+                                    "latency-" + mode + "-" + rate,
+                                    "p99 ack latency at " + rate + " records/s, " + mode,
+                                    Metric.P99_MS,
+                                    bar,
+                                    NO_FILLER,
+                                    arguments)
+                            .withCpu(rate == 5_000 ? LESS_CPU : new Bar.None()));
         }
         return steps;
     }
@@ -118,11 +133,12 @@ final class Sessions {
     private List<Step> consume() {
         return List.of(
                 consume(
-                        "consume-batch",
-                        "consume by a group, batch acks",
-                        Metric.MIB_PER_SECOND,
-                        MOST,
-                        quick ? 1_000_000 : 2_000_000),
+                                "consume-batch",
+                                "consume by a group, batch acks",
+                                Metric.MIB_PER_SECOND,
+                                MOST,
+                                quick ? 1_000_000 : 2_000_000)
+                        .and(Side.RABBITMQ, Metric.MIB_PER_SECOND, EQUAL),
                 consume(
                         "consume-each",
                         "consume, per-message acks (Kafka: share consumer)",

@@ -4,5 +4,6 @@ package io.hadron.bench.compare;
 enum Side {
     HADRON,
     KAFKA,
-    NATS
+    NATS,
+    RABBITMQ
 }

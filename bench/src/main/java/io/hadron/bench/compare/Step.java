@@ -1,7 +1,7 @@
 package io.hadron.bench.compare;
 
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One load of a comparison.
@@ -9,22 +9,23 @@ import org.jspecify.annotations.Nullable;
  * @param id name for the option {@code --only}
  * @param filler arguments of a load that fills the stream first and is not measured; empty = none
  * @param arguments arguments of {@code bench}, without broker and stream
- * @param nats comparison with NATS JetStream; null = NATS does not run this step
+ * @param goals the compared figures; the first one is compared with Kafka's
+ * @param cpu condition for the CPU time of the brokers
  */
 record Step(
         String id,
         String title,
-        Metric metric,
-        Bar bar,
         List<String> filler,
         List<String> arguments,
-        @Nullable Nats nats) {
-    /** The line of a report that compares Hadron with NATS JetStream. */
-    record Nats(String title, Bar bar) {}
+        List<Goal> goals,
+        Bar cpu) {
+    /** One line of a report: a figure of Hadron against the same figure of another broker. */
+    record Goal(Side other, Metric metric, Bar bar) {}
 
     Step {
         filler = List.copyOf(filler);
         arguments = List.copyOf(arguments);
+        goals = List.copyOf(goals);
     }
 
     Step(
@@ -34,6 +35,31 @@ record Step(
             Bar bar,
             List<String> filler,
             List<String> arguments) {
-        this(id, title, metric, bar, filler, arguments, null);
+        this(
+                id,
+                title,
+                filler,
+                arguments,
+                List.of(new Goal(Side.KAFKA, metric, bar)),
+                new Bar.None());
+    }
+
+    Metric metric() {
+        return goals.getFirst().metric();
+    }
+
+    /** Returns a copy with one more compared figure. */
+    Step and(Side other, Metric metric, Bar bar) {
+        List<Goal> more = new ArrayList<>(goals);
+        more.add(new Goal(other, metric, bar));
+        return new Step(id, title, filler, arguments, more, cpu);
+    }
+
+    Step withCpu(Bar bar) {
+        return new Step(id, title, filler, arguments, goals, bar);
+    }
+
+    boolean runsOn(Side side) {
+        return side == Side.HADRON || goals.stream().anyMatch(goal -> goal.other() == side);
     }
 }

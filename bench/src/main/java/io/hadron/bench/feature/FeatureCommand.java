@@ -43,9 +43,13 @@ public abstract class FeatureCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--rounds must be at least 1");
         }
         Map<String, List<Double>> rates = new LinkedHashMap<>();
+        variants().forEach(variant -> rates.put(variant, new ArrayList<>()));
         try (HadronClient client = HadronClient.connect(url)) {
             for (int round = 0; round <= rounds; round++) {
-                for (String variant : variants()) {
+                // The order changes, since a variant inherits the clean-up of the one before it.
+                List<String> order = new ArrayList<>(variants());
+                Collections.rotate(order, round);
+                for (String variant : order) {
                     double rate = measure(client, variant);
                     if (round > 0) {
                         rates.computeIfAbsent(variant, _ -> new ArrayList<>()).add(rate);

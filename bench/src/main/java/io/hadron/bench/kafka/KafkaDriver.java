@@ -1,6 +1,7 @@
 package io.hadron.bench.kafka;
 
 import io.hadron.bench.load.AckMode;
+import io.hadron.bench.load.IdleConnections;
 import io.hadron.bench.load.LoadDriver;
 import io.hadron.bench.load.LoadSpec;
 import io.hadron.bench.load.Receiver;
@@ -145,6 +146,18 @@ public final class KafkaDriver implements LoadDriver {
                         create(name, clients);
                     }
                 });
+    }
+
+    /** Greets with version 0 of ApiVersions. Kafka has no heartbeat on a connection. */
+    @Override
+    public IdleConnections.Script idleClient() {
+        ByteBuffer request = ByteBuffer.allocate(14);
+        // Length, key, version, correlation id, and an empty client id.
+        request.putInt(10).putShort((short) 18).putShort((short) 0).putInt(1).putShort((short) 0);
+        return new IdleConnections.Script(
+                IdleConnections.firstAddress(spec.target().url()),
+                request.flip(),
+                ByteBuffer.allocate(0));
     }
 
     private Map<String, Object> client() {

@@ -3,6 +3,7 @@ package io.hadron.bench.load;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -36,13 +37,14 @@ public final class EndToEndLoad {
             while (intake.received == 0 && System.nanoTime() - patience < 0) {
                 receiver.poll(intake, POLL);
             }
+            warmUp(sender, receiver, intake);
             long start = watch.begin();
             Thread producer =
                     Thread.ofPlatform()
                             .name("bench-producer")
                             .unstarted(() -> produce(sender, failures, start));
             producer.start();
-            receive(receiver, intake, producer);
+            receive(receiver, intake, producer, intake.check::complete);
             receiver.settle();
             producer.join();
         }
@@ -54,6 +56,24 @@ public final class EndToEndLoad {
                         Latency.of(intake.micros),
                         failures)
                 .with(intake.check.arrival());
+    }
+
+    private void warmUp(Sender sender, Receiver receiver, TimedIntake intake)
+            throws InterruptedException {
+        long wanted = intake.received + spec.work().warmup();
+        Thread producer =
+                Thread.ofPlatform()
+                        .name("bench-warm-up")
+                        .start(() -> {
+                            Payload payload = payload();
+                            Pace pace = Pace.of(spec.work().rate(), System.nanoTime());
+                            for (long i = 0; i < spec.work().warmup(); i++) {
+                                sender.send(payload.value(-2 - i, pace.await(i)), ignored -> {});
+                            }
+                            sender.flush();
+                        });
+        receive(receiver, intake, producer, () -> intake.received >= wanted);
+        producer.join();
     }
 
     private Payload payload() {
@@ -84,9 +104,10 @@ public final class EndToEndLoad {
         sender.flush();
     }
 
-    private void receive(Receiver receiver, TimedIntake intake, Thread producer) {
+    private void receive(
+            Receiver receiver, TimedIntake intake, Thread producer, BooleanSupplier done) {
         long patience = System.nanoTime() + PATIENCE.toNanos();
-        while (!intake.check.complete()) {
+        while (!done.getAsBoolean()) {
             int got = receiver.poll(intake, POLL);
             if (got > 0 || producer.isAlive()) {
                 patience = System.nanoTime() + PATIENCE.toNanos();

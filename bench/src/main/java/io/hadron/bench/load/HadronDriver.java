@@ -10,8 +10,13 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.proto.batch.Compression;
+import io.hadron.proto.frame.FrameCodec;
+import io.hadron.proto.frame.FrameKind;
+import io.hadron.proto.wire.Hello;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Measures Hadron with its Java client. */
 public final class HadronDriver implements LoadDriver {
@@ -138,5 +143,25 @@ public final class HadronDriver implements LoadDriver {
                                 spec.target().partitions(),
                                 spec.target().replicas()));
         return spec.target().stream() + "-in";
+    }
+
+    @Override
+    public IdleConnections.Script idleClient() {
+        Hello hello =
+                Hello.newBuilder()
+                        .setMinVersion(1)
+                        .setMaxVersion(1)
+                        .setClientName("hadron-bench")
+                        .build();
+        return new IdleConnections.Script(
+                IdleConnections.firstAddress(spec.target().url()),
+                frame(FrameKind.HELLO, hello),
+                frame(FrameKind.PING, null));
+    }
+
+    private static ByteBuffer frame(FrameKind kind, @Nullable Hello header) {
+        ByteBuffer frame = ByteBuffer.allocate(FrameCodec.headBytes(header));
+        FrameCodec.write(frame, kind, null, 0, header, 0);
+        return frame.flip();
     }
 }

@@ -31,4 +31,9 @@ public interface LoadDriver extends AutoCloseable {
     default Transactor transactor(int index, int clients) {
         throw new UnsupportedOperationException("this broker has no transactions");
     }
+
+    default IdleConnections.Script idleClient() {
+        throw new UnsupportedOperationException(
+                "idle connections are not measured with this broker");
+    }
 }

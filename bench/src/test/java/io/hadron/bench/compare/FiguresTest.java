@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.LoadResult;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -70,7 +71,8 @@ class FiguresTest {
                         "latency-20000",
                         "one-by-one");
         assertThat(sessions)
-                .filteredOn(session -> session.id().equals("produce-always"))
+                .filteredOn(session -> session.id().matches("produce-always-\\d.*"))
+                .hasSize(2)
                 .allMatch(session -> session.fsync(Side.HADRON) && !session.fsync(Side.KAFKA));
     }
 
@@ -91,18 +93,16 @@ class FiguresTest {
     @Test
     void natsHasALineOfItsOwnIfItWasMeasured() {
         List<Session> sessions = ClusterSessions.of(true, id -> id.equals("one-by-one"));
-        Measurement hadron = oneByOne(Side.HADRON, 1.0);
-        Measurement kafka = oneByOne(Side.KAFKA, 0.8);
+        Series hadron = oneByOne(Side.HADRON, 1.0);
+        Series kafka = oneByOne(Side.KAFKA, 0.8);
 
-        List<Row> rows =
-                Rows.of(sessions, List.of(hadron, kafka, oneByOne(Side.NATS, 1.6)), new Bar.None());
+        List<Row> rows = Rows.of(sessions, List.of(hadron, kafka, oneByOne(Side.NATS, 1.6)));
 
         assertThat(rows.get(0).ratio()).isEqualTo(1.25);
         assertThat(rows.get(1).id()).isEqualTo("one-by-one-nats");
         assertThat(rows.get(1).ratio()).isEqualTo(0.625);
         assertThat(rows.get(1).holds()).isTrue();
-        assertThat(Rows.of(sessions, List.of(hadron, kafka), new Bar.None()))
-                .hasSize(rows.size() - 1);
+        assertThat(Rows.of(sessions, List.of(hadron, kafka))).hasSize(rows.size() - 1);
     }
 
     @Test
@@ -122,7 +122,8 @@ class FiguresTest {
                         "consume-each",
                         "tx-move-1",
                         "tx-bulk")
-                .hasSize(18);
+                .contains("handler-plain", "handler-share", "small-32", "small-500", "connections")
+                .hasSize(24);
         assertThat(ids(Sessions.of(true, id -> id.startsWith("latency-os"))))
                 .containsExactly("latency-os-5000", "latency-os-20000");
     }
@@ -130,21 +131,67 @@ class FiguresTest {
     @Test
     void measurementsBecomeRows() {
         List<Session> sessions = Sessions.of(true, id -> id.equals("produce-os-none-64KiB"));
-        List<Measurement> measured =
+        List<Series> measured =
                 List.of(
-                        measurement(Side.HADRON, 200, 1.0),
-                        measurement(Side.HADRON, 220, 1.2),
-                        measurement(Side.KAFKA, 100, 1.0));
+                        new Series(
+                                measurement(Side.HADRON, 150, 9),
+                                measurement(Side.HADRON, 200, 1.0),
+                                3,
+                                true),
+                        new Series(
+                                measurement(Side.HADRON, 170, 9),
+                                measurement(Side.HADRON, 220, 1.2),
+                                3,
+                                true),
+                        new Series(
+                                measurement(Side.KAFKA, 40, 9),
+                                measurement(Side.KAFKA, 100, 1.0),
+                                6,
+                                true));
 
-        List<Row> rows = Rows.of(sessions, measured, new Bar.RatioAtMost(1.5));
+        List<Row> rows = Rows.of(sessions, measured);
 
-        assertThat(rows).hasSize(4);
+        assertThat(rows).hasSize(6);
         assertThat(rows.getFirst().ratio()).isEqualTo(2.1);
         assertThat(rows.getFirst().holds()).isTrue();
-        Row cpu = rows.get(1);
+        assertThat(rows.get(1).title()).startsWith("first minute: ");
+        assertThat(rows.get(1).ratio()).isEqualTo(4);
+        assertThat(rows.get(4).hadron().median())
+                .as("brokers and client")
+                .isEqualTo(2.1, within(1e-9));
+        Row cpu = rows.get(2);
         assertThat(cpu.title()).startsWith("broker CPU: ");
         assertThat(cpu.hadron().median()).isEqualTo(1.1, within(1e-9));
         assertThat(cpu.bar()).isEqualTo(new Bar.RatioAtMost(1.5));
+    }
+
+    @Test
+    void loadsAreRepeatedUntilTheBrokerStopsImproving() {
+        assertThat(series(42, 70, 100, 103, 500).steady().result().mibPerSecond()).isEqualTo(103);
+        assertThat(series(42, 41, 70, 100, 90, 500).loads()).as("one slow load").isEqualTo(5);
+        assertThat(series(100, 100, 100, 500).loads()).isEqualTo(3);
+        assertThat(series(1, 2, 4, 8, 16, 32, 64).loads()).isEqualTo(6);
+    }
+
+    @Test
+    void loadsAtAFixedRateAreRepeatedUntilTheCpuTimeStopsFalling() {
+        var cpu = List.of(9.0, 6.0, 4.0, 3.0, 3.1).iterator();
+        Series series =
+                Series.run(
+                        Metric.P99_MS,
+                        Series.MOST,
+                        true,
+                        () -> measurement(Side.KAFKA, 5, cpu.next()));
+        assertThat(series.loads()).isEqualTo(5);
+    }
+
+    private static Series series(double... rates) {
+        var next = DoubleStream.of(rates).iterator();
+        return Series.run(
+                Metric.MIB_PER_SECOND,
+                Series.MOST,
+                true,
+                () -> measurement(Side.KAFKA, next.nextDouble(), 1));
     }
 
     private static Stream<String> ids(List<Session> sessions) {
@@ -155,8 +202,9 @@ class FiguresTest {
         return new Measurement("produce-os-none-64KiB", side, result(mib, 0), brokerCpu, 100, 0);
     }
 
-    private static Measurement oneByOne(Side side, double p50) {
-        return new Measurement("one-by-one", side, result(1, p50), 1, 100, 0);
+    private static Series oneByOne(Side side, double p50) {
+        Measurement load = new Measurement("one-by-one", side, result(1, p50), 1, 100, 0);
+        return new Series(load, load, 1, false);
     }
 
     private static LoadResult result(double mib, double p50) {

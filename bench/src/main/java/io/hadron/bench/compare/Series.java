@@ -1,0 +1,42 @@
+package io.hadron.bench.compare;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The loads of one step on one broker process. A JVM gets faster for minutes, so the load is
+ * repeated until the broker stops improving.
+ *
+ * @param first the first load
+ * @param steady the last load
+ * @param fresh whether the first load was also the first one of the broker
+ */
+record Series(Measurement first, Measurement steady, int loads, boolean fresh) {
+    /** With only two loads, one slow load would end the series of a broker that still improves. */
+    static final int FEWEST = 3;
+
+    static final int MOST = 6;
+    private static final double IMPROVEMENT = 1.05;
+
+    /** Runs loads until one is no improvement over all earlier ones, or the limit is reached. */
+    static Series run(Metric metric, int most, boolean fresh, Supplier<Measurement> load) {
+        List<Measurement> done = new ArrayList<>();
+        double best = 0;
+        boolean improved = true;
+        while (done.size() < most && (improved || done.size() < FEWEST)) {
+            done.add(load.get());
+            double merit = merit(metric, done.getLast());
+            improved = merit > best * IMPROVEMENT;
+            best = Math.max(best, merit);
+        }
+        return new Series(done.getFirst(), done.getLast(), done.size(), fresh);
+    }
+
+    /** The rate of a latency load is fixed, so a warm broker shows in its CPU time. */
+    private static double merit(Metric metric, Measurement load) {
+        return metric.isLatency()
+                ? 1 / load.brokerCpuSecondsPerMillion()
+                : metric.of(load.result());
+    }
+}
