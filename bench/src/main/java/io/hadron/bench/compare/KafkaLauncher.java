@@ -6,7 +6,6 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 
 /**
  * Starts Apache Kafka in KRaft mode, with broker and controller in one process and the JVM flags of
@@ -195,7 +193,9 @@ final class KafkaLauncher implements Launcher {
 
     @Override
     public List<String> loadCommand() {
-        String own = location(BenchMain.class) + ":" + location(CommandLine.class);
+        // The command line inspects all commands of the benchmark, and some of them name Hadron's
+        // client. Kafka's jars come first, so that it gets its own versions of shared libraries.
+        String own = System.getProperty("java.class.path");
         List<String> command = Launcher.java(libraries + "/*:" + own, LOAD_JVM);
         command.add(BenchMain.class.getName());
         return command;
@@ -211,15 +211,6 @@ final class KafkaLauncher implements Launcher {
             arguments.addAll(List.of("--replicas", "3", "--topic-config", "min.insync.replicas=2"));
         }
         return arguments;
-    }
-
-    private static String location(Class<?> type) {
-        try {
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Waits until a port is open, which shows that the broker is ready: its log says nothing. */
