@@ -3,6 +3,7 @@ package io.hadron.bench.compare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The loads of one step on one broker process. A JVM gets faster for minutes, so the load is
@@ -22,21 +23,28 @@ record Series(Measurement first, Measurement steady, int loads, boolean fresh) {
     /** Runs loads until one is no improvement over all earlier ones, or the limit is reached. */
     static Series run(Metric metric, int most, boolean fresh, Supplier<Measurement> load) {
         List<Measurement> done = new ArrayList<>();
-        double best = 0;
+
         boolean improved = true;
         while (done.size() < most && (improved || done.size() < FEWEST)) {
-            done.add(load.get());
-            double merit = merit(metric, done.getLast());
-            improved = merit > best * IMPROVEMENT;
-            best = Math.max(best, merit);
+            Measurement next = load.get();
+            improved = improves(metric, next, done);
+            done.add(next);
         }
         return new Series(done.getFirst(), done.getLast(), done.size(), fresh);
     }
 
-    /** The rate of a latency load is fixed, so a warm broker shows in its CPU time. */
-    private static double merit(Metric metric, Measurement load) {
-        return metric.isLatency()
-                ? 1 / load.brokerCpuSecondsPerMillion()
-                : metric.of(load.result());
+    /** The rate of a latency load is fixed, so a warm broker also shows in its CPU time. */
+    private static boolean improves(Metric metric, Measurement next, List<Measurement> earlier) {
+        if (!metric.isLatency()) {
+            return beats(next, earlier, m -> metric.of(m.result()));
+        }
+        return beats(next, earlier, m -> 1 / metric.of(m.result()))
+                || beats(next, earlier, m -> 1 / m.brokerCpuSecondsPerMillion());
+    }
+
+    private static boolean beats(
+            Measurement next, List<Measurement> earlier, ToDoubleFunction<Measurement> merit) {
+        return merit.applyAsDouble(next)
+                > IMPROVEMENT * earlier.stream().mapToDouble(merit).max().orElse(0);
     }
 }

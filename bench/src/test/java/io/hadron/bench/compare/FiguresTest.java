@@ -185,6 +185,18 @@ class FiguresTest {
         assertThat(series.loads()).isEqualTo(5);
     }
 
+    @Test
+    void loadsAtAFixedRateAreRepeatedWhileTheLatencyFalls() {
+        var p50 = List.of(7.0, 6.0, 5.0, 4.9).iterator();
+        Series series =
+                Series.run(
+                        Metric.P50_MS,
+                        Series.MOST,
+                        true,
+                        () -> oneByOne(Side.KAFKA, p50.next()).steady());
+        assertThat(series.loads()).isEqualTo(4);
+    }
+
     private static Series series(double... rates) {
         var next = DoubleStream.of(rates).iterator();
         return Series.run(
