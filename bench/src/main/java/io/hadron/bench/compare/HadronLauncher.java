@@ -13,6 +13,8 @@ final class HadronLauncher implements Launcher {
     private static final String[] LOAD_JVM = {
         "-Xms1g",
         "-Xmx1g",
+        // 500 clients in one process need more than the default, which is the size of the heap.
+        "-XX:MaxDirectMemorySize=3g",
         "-XX:+UseParallelGC",
         "--enable-native-access=ALL-UNNAMED",
         "--sun-misc-unsafe-memory-access=allow"
