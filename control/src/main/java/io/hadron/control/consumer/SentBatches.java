@@ -38,7 +38,7 @@ final class SentBatches {
     }
 
     /**
-     * Whether a push should leave the kept batch with the consumer. Otherwise each retry of an old
+     * Decides if a push leaves the kept batch with the consumer. Otherwise each retry of an old
      * message would send its whole batch, and then the kept batch once more. A second push in a row
      * from the same batch shows that the consumer has moved there.
      */
