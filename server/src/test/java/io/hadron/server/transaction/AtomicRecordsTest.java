@@ -187,6 +187,24 @@ class AtomicRecordsTest extends SharedNode {
     }
 
     @Test
+    void transactionsThatReuseBuffersKeepTheirOwnRecords() {
+        String stream = stream("");
+        List<String> expected = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            try (Transaction one = client.begin();
+                    Transaction other = client.begin()) {
+                for (int i = 0; i < 150; i++) {
+                    expected.add((round + "/" + i + " ").repeat(1_000));
+                    one.publish(stream, event(expected.getLast()));
+                    other.publish(stream, event("dropped".repeat(1_000)));
+                }
+                one.commit();
+            }
+        }
+        assertThat(values(stream)).isEqualTo(expected);
+    }
+
+    @Test
     void idsStayUniqueOverManyLeases() {
         String stream = stream("");
         Set<String> ids = new HashSet<>();

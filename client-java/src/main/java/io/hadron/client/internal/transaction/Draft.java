@@ -40,6 +40,7 @@ final class Draft {
     }
 
     private final BatchCodec codec;
+    private final SpareBuffers spare;
     private final int roaming = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
     private final List<DraftBatch> batches = new ArrayList<>();
     private final Map<Long, DraftBatch> filling = new LinkedHashMap<>();
@@ -51,8 +52,9 @@ final class Draft {
     private long confirmedBytes;
     private long bytes;
 
-    Draft(BatchCodec codec) {
+    Draft(BatchCodec codec, SpareBuffers spare) {
         this.codec = codec;
+        this.spare = spare;
     }
 
     /** Adds a record. Records without a key share a partition, so they keep their order. */
@@ -86,6 +88,7 @@ final class Draft {
                         target,
                         partition,
                         codec,
+                        spare,
                         last == null || target.info().getOutTable()
                                 ? bound
                                 : Math.max(bound, DraftBatch.FULL_BYTES));

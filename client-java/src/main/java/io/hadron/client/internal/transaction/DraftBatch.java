@@ -25,21 +25,28 @@ final class DraftBatch {
 
     private final TargetStreams.Target target;
     private final int partition;
+    private final SpareBuffers spare;
     private final CompletableFuture<Long> baseOffset = new CompletableFuture<>();
 
     /** Null once the batch is sent, so that a large transaction does not keep its records. */
     private @Nullable BatchBuilder builder;
 
-    private int capacity;
+    private @Nullable ByteBuffer buffer;
     private int bytes;
     private boolean byKey;
     private volatile boolean duplicate;
 
-    DraftBatch(TargetStreams.Target target, int partition, BatchCodec codec, int capacity) {
+    DraftBatch(
+            TargetStreams.Target target,
+            int partition,
+            BatchCodec codec,
+            SpareBuffers spare,
+            int capacity) {
         this.target = target;
         this.partition = partition;
-        this.capacity = capacity;
-        this.builder = new BatchBuilder(codec).begin(ByteBuffer.allocate(capacity));
+        this.spare = spare;
+        this.buffer = spare.take(capacity);
+        this.builder = new BatchBuilder(codec).begin(buffer);
     }
 
     /** Whether a record of at most this size may be added. */
@@ -55,8 +62,9 @@ final class DraftBatch {
     int add(Event event, long timestamp, List<RecordHeader> headers, int bound) {
         BatchBuilder records = Objects.requireNonNull(builder);
         while (!records.tryAppend(timestamp, event.key(), event.value(), headers)) {
-            capacity = Math.max(bytes + bound, Math.min(FULL_BYTES, capacity * GROWTH));
-            records.moveTo(ByteBuffer.allocate(capacity));
+            int grown = Math.min(FULL_BYTES, Objects.requireNonNull(buffer).capacity() * GROWTH);
+            buffer = spare.take(Math.max(bytes + bound, grown));
+            records.moveTo(buffer);
         }
         bytes = records.sizeBytes();
         byKey |= event.key() != null && event.partition() == Event.ANY_PARTITION;
@@ -67,6 +75,12 @@ final class DraftBatch {
         BatchBuilder records = Objects.requireNonNull(builder);
         builder = null;
         return records.buildIntent(transaction);
+    }
+
+    /** Gives the buffer back, after the connection has copied the built batch. */
+    void sent() {
+        spare.give(Objects.requireNonNull(buffer));
+        buffer = null;
     }
 
     TxBatch header() {

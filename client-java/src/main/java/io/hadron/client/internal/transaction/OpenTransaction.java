@@ -54,7 +54,7 @@ final class OpenTransaction implements Transaction {
     OpenTransaction(Transactions owner, int timeoutMs, boolean repeated) {
         this.owner = owner;
         this.repeated = repeated;
-        this.draft = new Draft(owner.lane().codec());
+        this.draft = new Draft(owner.lane().codec(), owner.spareBuffers());
         this.sender = new TransactionSender(owner, draft, timeoutMs);
     }
 

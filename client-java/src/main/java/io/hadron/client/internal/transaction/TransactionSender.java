@@ -173,6 +173,7 @@ final class TransactionSender {
                                 Outcome.DEFINITE,
                                 "the client has no memory for the request: " + e.getMessage()));
             }
+            batches.forEach(DraftBatch::sent);
         }
 
         @Override

@@ -38,6 +38,7 @@ public final class Transactions {
     private final Topics topics;
     private final Controllers controllers;
     private final TargetStreams targets;
+    private final SpareBuffers spareBuffers = new SpareBuffers();
     private final Queue<OpenTransaction> lingering = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private final Set<TransactionSender> live = ConcurrentHashMap.newKeySet();
@@ -207,5 +208,9 @@ public final class Transactions {
 
     TargetStreams targets() {
         return targets;
+    }
+
+    SpareBuffers spareBuffers() {
+        return spareBuffers;
     }
 }

@@ -1,0 +1,29 @@
+package io.hadron.client.internal.transaction;
+
+import java.nio.ByteBuffer;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+
+/** Reuses the buffers of full batches: a new one must be zeroed and is not cached. Thread-safe. */
+final class SpareBuffers {
+    private static final int KEPT = 8;
+
+    /** Larger requests get a full buffer at once, which saves copies while their batch grows. */
+    private static final int SMALL_BYTES = 32 << 10;
+
+    private final Queue<ByteBuffer> spare = new ArrayBlockingQueue<>(KEPT);
+
+    /** Returns an empty buffer of at least this size. */
+    ByteBuffer take(int bytes) {
+        ByteBuffer used =
+                bytes > SMALL_BYTES && bytes <= DraftBatch.FULL_BYTES ? spare.poll() : null;
+        return used == null ? ByteBuffer.allocate(bytes) : used.clear();
+    }
+
+    /** Takes a buffer back. The caller must not use it again. */
+    void give(ByteBuffer buffer) {
+        if (buffer.capacity() == DraftBatch.FULL_BYTES) {
+            boolean unused = spare.offer(buffer);
+        }
+    }
+}
