@@ -37,6 +37,11 @@ final class RunningTransaction {
     private static final int STATEMENT_TIMEOUT_MS = 20_000;
 
     /**
+     * On a single node, only later batches wait for the disk. The wait slows a fast client down.
+     */
+    private static final int UNSYNCED_BYTES = 4 << 20;
+
+    /**
      * An unanswered request. Its statements have the numbers from {@code first} on, batches first.
      */
     private record Unanswered(
@@ -140,11 +145,12 @@ final class RunningTransaction {
     private void send(TransactionCall call, int first) {
         int number = first;
         TxRequest.Then then = call.header().getThen();
-        // Other requests wait for the disk, which slows a fast client down.
-        int soleNode = then == TxRequest.Then.COMMIT ? term.soleNode() : 0;
+        boolean commits = then == TxRequest.Then.COMMIT;
+        int soleNode = commits ? term.soleNode() : 0;
+        boolean sharesStore = term.soleNode() != 0 && (commits || size.bytes() <= UNSYNCED_BYTES);
         for (TransactionCall.CheckedBatch batch : call.batches()) {
             IntentAnswer answer =
-                    new IntentAnswer(number, then == TxRequest.Then.TELL, soleNode != 0);
+                    new IntentAnswer(number, then == TxRequest.Then.TELL, sharesStore);
             term.services()
                     .post()
                     .publish(
