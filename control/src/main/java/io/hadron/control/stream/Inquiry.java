@@ -8,11 +8,12 @@ import java.util.function.Supplier;
 
 /**
  * Asks for the outcome of the transactions that a participant holds, since a decision may be lost
- * and a new controller does not know the open transactions of the old one. The pauses grow from 0.2
- * to 1.6 seconds.
+ * and a new controller does not know the open transactions of the old one. It asks every 0.2
+ * seconds while a fail-over may be under way, and later every 1.6 seconds.
  */
 public final class Inquiry {
     private static final int TICK_MS = 200;
+    private static final int EAGER_TICKS = 16;
     private static final int LONGEST_TICKS = 8;
     private static final int OVERDUE_MS = 60_000;
 
@@ -47,7 +48,7 @@ public final class Inquiry {
             int age = ticks.getOrDefault(transaction, -1) + 1;
             now.put(transaction, age);
             late += age >= OVERDUE_MS / TICK_MS ? 1 : 0;
-            if (age > 0 && (Integer.bitCount(age) == 1 || age % LONGEST_TICKS == 0)) {
+            if (age > 0 && (age < EAGER_TICKS || age % LONGEST_TICKS == 0)) {
                 outbox.toController(transaction, message -> message.addAsked(transaction));
             }
         }
