@@ -13,6 +13,7 @@ import io.hadron.core.model.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,12 @@ final class Deposition {
      * later.
      */
     private static final long IN_USE_MS = 200;
+
+    /**
+     * This many groups get their leaders in one step: a late survey misses groups in use, and a
+     * second step would make them wait.
+     */
+    private static final int FEW_GROUPS = 32;
 
     private final NodeId self;
     private final Supplier<MetadataView> metadata;
@@ -64,10 +71,13 @@ final class Deposition {
             return;
         }
         long begun = System.nanoTime();
-        LogSurvey.Findings found = survey.ask(questions(view, lost), SURVEY_MS);
+        Map<NodeId, List<ControlGroupId>> questions = questions(view, lost);
+        LogSurvey.Findings found = survey.ask(questions, SURVEY_MS);
+        boolean few = questions.values().stream().allMatch(groups -> groups.size() <= FEW_GROUPS);
         Map<NodeId, Map<ControlGroupId, LogEnd>> logs = watch.withoutFailed(view, found.logs());
         long asked = System.nanoTime();
-        List<NodesLost> commands = LeaderChoice.commands(view, lost, logs, found.inUse());
+        List<NodesLost> commands =
+                LeaderChoice.commands(view, lost, logs, few ? Set.of() : found.inUse());
         for (NodesLost command : commands) {
             long sent = System.nanoTime();
             var result = sender.submit(command).toCompletableFuture().join();
