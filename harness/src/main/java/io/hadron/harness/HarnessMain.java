@@ -60,6 +60,13 @@ public final class HarnessMain {
     private HarnessMain() {}
 
     public static void main(String[] args) throws IOException {
+        // A signal to this process alone would leave its nodes running.
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() ->
+                                ProcessHandle.current()
+                                        .descendants()
+                                        .forEach(ProcessHandle::destroyForcibly)));
         System.exit(run(args, System.out, System.err));
     }
 
