@@ -85,7 +85,7 @@ public final class TransactionLoad implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Starts the clients. Together they try about 200 transactions a second, which leaves the nodes
+     * Starts the clients. Together they try about 100 transactions a second, which leaves the nodes
      * time to fail over.
      */
     public TransactionLoad(String url, int count, long seed) {
@@ -115,7 +115,7 @@ public final class TransactionLoad implements AutoCloseable {
                             .name("mover-" + i)
                             .uncaughtExceptionHandler(
                                     (_, failure) -> errors.add(failure.toString()))
-                            .start(() -> work(consumer, random, Duration.ofMillis(5L * count))));
+                            .start(() -> work(consumer, random, Duration.ofMillis(10L * count))));
         }
     }
 
