@@ -87,6 +87,8 @@
     <test.jvm.heap>-Xmx768m -XX:+UseSerialGC</test.jvm.heap>
     <!-- Most tests end before the optimizing compiler pays off. Modules whose tests compute for long set 4. -->
     <test.jvm.tier>1</test.jvm.tier>
+    <!-- Modules whose tests mostly wait run several classes at a time. -->
+    <test.forks>1</test.forks>
     <test.argLine>${test.jvm.flags} ${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} -ea -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.argLine>
   </properties>
 
@@ -566,7 +568,7 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>${test.argLine}</argLine>
-          <forkCount>1</forkCount>
+          <forkCount>${test.forks}</forkCount>
           <reuseForks>true</reuseForks>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoTests>false</failIfNoTests>

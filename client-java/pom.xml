@@ -16,6 +16,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Netty reports the fate of a write through its own futures and the pipeline's exception handlers. -->
     <errorprone.module>-Xep:FutureReturnValueIgnored:OFF</errorprone.module>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -12,6 +12,10 @@
   <name>Hadron raft-controller</name>
   <description>The metadata controller on Apache Ratis</description>
 
+  <properties>
+    <test.forks>4</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hadron</groupId>

@@ -43,7 +43,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
@@ -125,7 +124,7 @@ public final class ControllerCluster implements AutoCloseable {
      */
     private static int freePort() {
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(17_000, 20_000);
+            int port = OwnPorts.any();
             try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 if (GIVEN.add(port)) {
                     return port;

@@ -32,7 +32,13 @@ final class ClassArchive {
         String all = jars + File.pathSeparator + entries.get(false);
         try {
             Path folder =
-                    Files.createDirectories(Path.of("target", "class-archive")).toAbsolutePath();
+                    Files.createDirectories(
+                                    Path.of(
+                                            "target",
+                                            "class-archive",
+                                            Long.toString(ProcessHandle.current().pid())))
+                            .toAbsolutePath();
+            folder.resolve("libraries.jsa").toFile().deleteOnExit();
             Path classes = folder.resolve("classes.txt");
             String archive = "-XX:SharedArchiveFile=" + folder.resolve("libraries.jsa");
             listClasses(all, classes);
