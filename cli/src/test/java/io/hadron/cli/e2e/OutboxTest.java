@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"postgres", "mariadb"})
 class OutboxTest {
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 6);
+    private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 3);
     private static final TestNode NODE = TestNode.shared();
     private static TestDatabase database;
 

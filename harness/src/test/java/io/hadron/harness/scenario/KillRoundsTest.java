@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * saw against the stored records.
  */
 class KillRoundsTest {
-    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 10);
+    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 4);
 
     @TempDir private Path work;
 

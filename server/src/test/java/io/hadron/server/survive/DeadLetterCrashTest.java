@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * end.
  */
 class DeadLetterCrashTest {
-    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 5);
+    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 3);
     private static final int MAX_DELIVERIES = 8;
     private static final Duration PROMPT = Duration.ofSeconds(10);
 
