@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node in its own process on this machine. */
@@ -129,7 +130,10 @@ final class NodeProcess implements Node {
     }
 
     private List<String> flags() {
-        return List.of((setting("HADRON_NODE_JVM", SMALL_JVM) + heapFlag).split(" +"));
+        // The JVM would load today's classes from the start cache into a node of another version.
+        return Stream.of((setting("HADRON_NODE_JVM", SMALL_JVM) + heapFlag).split(" +"))
+                .filter(flag -> installed.isEmpty() || !flag.startsWith("-XX:AOTCache="))
+                .toList();
     }
 
     @Override
