@@ -26,6 +26,8 @@ final class DamagedLogs {
 
     private static final int MOST_TAIL_BYTES = 64 * TAIL_BYTES;
 
+    private static final int TEAR_ATTEMPTS = 4;
+
     private DamagedLogs() {}
 
     static List<Scenario> all() {
@@ -132,17 +134,39 @@ final class DamagedLogs {
     static void torn(Trial trial) throws Exception {
         Stage stage = trial.stage(ClusterOptions.direct(3), USUAL);
         for (int round = 0; round < trial.rounds(); round++) {
-            Node node = deadFollower(stage);
-            Path log = Rot.largest(node.data().resolve("controller"), "");
-            if (round % 2 == 0) {
-                Rot.tear(log);
-                refuses(trial, stage, node, "the controller's log lacks entry ");
-            } else {
-                Rot.blank(log);
-                refuses(trial, stage, node, "");
-            }
+            tearAppliedEntry(trial, stage, round % 2 == 0);
         }
         Replicas.finish(trial, stage);
+    }
+
+    /**
+     * A node that is killed before it applies its last entry cannot tell the damage from a write
+     * that the kill has cut short. It must warn then, and the fault is repeated.
+     */
+    private static void tearAppliedEntry(Trial trial, Stage stage, boolean cutShort)
+            throws Exception {
+        for (int attempt = 0; attempt < TEAR_ATTEMPTS; attempt++) {
+            Node node = deadFollower(stage);
+            Path log = Rot.largest(node.data().resolve("controller"), "");
+            if (cutShort) {
+                Rot.tear(log);
+            } else {
+                Rot.blank(log);
+            }
+            node.begin();
+            if (!node.awaitReadyOrExit()) {
+                refuses(trial, stage, node, cutShort ? "the controller's log lacks entry " : "");
+                return;
+            }
+            trial.expect(
+                    node.log().contains("last partial written log entry")
+                            || node.log().contains("removed the incomplete entry"),
+                    node.name() + " serves again and ignores the damage");
+            trial.note(node.name() + " drops a last entry that it has not applied");
+            stage.awaitServing();
+            stage.awaitWhole();
+        }
+        trial.problem("no node refuses a torn log of the controller");
     }
 
     /** Kills a random follower after it has written for a while. */
