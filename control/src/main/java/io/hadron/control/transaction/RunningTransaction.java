@@ -37,7 +37,8 @@ final class RunningTransaction {
     private static final int STATEMENT_TIMEOUT_MS = 20_000;
 
     /**
-     * On a single node, only later batches wait for the disk. The wait slows a fast client down.
+     * On a single node, this many bytes of a transaction are confirmed before their sync. Further
+     * batches wait for the disk, which slows a fast client down.
      */
     private static final int UNSYNCED_BYTES = 4 << 20;
 

@@ -85,8 +85,8 @@ public final class TransactionLoad implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Starts the clients. Together they try about 100 transactions a second, which leaves the nodes
-     * time to fail over.
+     * Starts the clients. Together they try about 100 transactions a second. On two slow cores this
+     * load lengthens a fail-over.
      */
     public TransactionLoad(String url, int count, long seed) {
         admin = connect(url);

@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 
-/** Reuses the buffers of full batches: a new one must be zeroed and is not cached. Thread-safe. */
+/** Reuses the buffers of full batches, since the JVM must zero each new buffer. Thread-safe. */
 final class SpareBuffers {
     private static final int KEPT = 8;
 
-    /** Larger requests get a full buffer at once, which saves copies while their batch grows. */
+    /** A batch beyond this size gets a spare buffer, which saves copies while it grows. */
     private static final int SMALL_BYTES = 32 << 10;
 
     private final Queue<ByteBuffer> spare = new ArrayBlockingQueue<>(KEPT);
