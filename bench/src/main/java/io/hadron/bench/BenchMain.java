@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             TopicsCommand.class,
             CompareCommand.class,
             JmhCommand.class,
+            LoadsCommand.class,
         })
 public final class BenchMain {
     private BenchMain() {}

@@ -51,10 +51,7 @@ final class OutputOptions {
             out.println(marker.line());
             out.flush();
             try {
-                int read = System.in.read();
-                while (read != '\n' && read >= 0) {
-                    read = System.in.read();
-                }
+                var _ = LoadsCommand.readLine(System.in);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

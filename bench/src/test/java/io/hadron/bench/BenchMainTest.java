@@ -1,5 +1,6 @@
 package io.hadron.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,6 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hadron.bench.load.Arrival;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.LoadResult;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the command line, and the names in its output that scripts rely on. */
@@ -32,6 +37,24 @@ class BenchMainTest {
         assertThat(BenchMain.run("produce", "--batch-size", "many")).isEqualTo(2);
         assertThat(BenchMain.run("prodcue")).isEqualTo(2);
         assertThat(BenchMain.run("produce", "--record-size", "3")).isEqualTo(2);
+    }
+
+    @Test
+    void theLoadProcessOutlivesAFailedCommand() {
+        InputStream in = System.in;
+        PrintStream out = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        try {
+            System.setIn(new ByteArrayInputStream("prodcue\nproduce\t--help\n".getBytes(UTF_8)));
+            System.setOut(new PrintStream(printed, true, UTF_8));
+            assertThat(BenchMain.run("loads")).isZero();
+        } finally {
+            System.setIn(in);
+            System.setOut(out);
+        }
+        assertThat(printed.toString(UTF_8))
+                .containsSubsequence(
+                        "ended with exit code 2", "Publishes records", "ended with exit code 0");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.hadron.bench.compare;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,19 +83,22 @@ final class Child implements AutoCloseable {
         return line;
     }
 
-    /** Sends an empty line to its standard input, so that it continues. */
-    void goOn() {
+    /** Sends a line to its standard input. */
+    void tell(String line) {
         try {
-            process.getOutputStream().write('\n');
+            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Kills the process after this time, so that readers of its output do not wait forever. */
-    void limit(long seconds) {
-        Thread.ofVirtual()
+    /**
+     * Kills the process after this time, so that readers of its output do not wait forever. An
+     * interrupt of the returned thread lifts the limit.
+     */
+    Thread limit(long seconds) {
+        return Thread.ofVirtual()
                 .start(() -> {
                     try {
                         if (!process.waitFor(seconds, TimeUnit.SECONDS)) {

@@ -100,6 +100,13 @@ public final class CompareCommand implements Callable<Integer> {
                             + " 0 = do not wait or repeat disturbed runs (${DEFAULT-VALUE}).")
     long patience;
 
+    @Option(
+            names = "--cold-pages",
+            description =
+                    "Do not touch the free memory before loads. For machines that drop their page cache;"
+                            + " limit the memory of the comparison there, so that pages are used again.")
+    boolean coldPages;
+
     @Spec CommandSpec spec = CommandSpec.create();
 
     @Override
@@ -118,7 +125,11 @@ public final class CompareCommand implements Callable<Integer> {
                         .toRealPath();
         Comparison.Settings settings =
                 new Comparison.Settings(
-                        rounds > 0 ? rounds : quick ? QUICK_ROUNDS : ROUNDS, loads, patience, work);
+                        rounds > 0 ? rounds : quick ? QUICK_ROUNDS : ROUNDS,
+                        loads,
+                        patience,
+                        !coldPages,
+                        work);
         try {
             Report result = compare(home, script, settings);
             System.out.println(

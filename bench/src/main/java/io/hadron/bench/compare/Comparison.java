@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/**
- * Runs sessions with all brokers in turns. The first round of each session is a warm-up and does
- * not count.
- */
+/** Runs sessions with all brokers in turns. */
 final class Comparison {
     private static final int ATTEMPTS = 3;
 
@@ -19,9 +16,10 @@ final class Comparison {
      * @param rounds measured runs of each broker
      * @param loads most loads of a step in one run
      * @param patienceSeconds longest wait for other processes before a session, in seconds
+     * @param warmPages whether to touch the free memory before loads
      * @param work directory for data and logs
      */
-    record Settings(int rounds, int loads, long patienceSeconds, Path work) {}
+    record Settings(int rounds, int loads, long patienceSeconds, boolean warmPages, Path work) {}
 
     private final Settings settings;
     private final List<Launcher> launchers;
@@ -37,13 +35,17 @@ final class Comparison {
 
     /** Runs all sessions. */
     void run(List<Session> sessions) {
-        try (WarmPages memory = WarmPages.in(settings.work())) {
+        try (WarmPages memory = WarmPages.in(settings.work(), settings.warmPages())) {
             for (Session session : sessions) {
-                for (int round = 0; round <= settings.rounds(); round++) {
+                for (int round = 1; round <= settings.rounds(); round++) {
                     for (Launcher launcher : launchers) {
                         round(session, round, launcher, memory);
                     }
                 }
+            }
+            if (memory.isLost()) {
+                problems.add(
+                        "this machine drops its page cache, which slows Kafka down; see --cold-pages");
             }
         }
     }
@@ -73,19 +75,16 @@ final class Comparison {
         if (settings.patienceSeconds() > 0) {
             Rest.ofMachine(settings.patienceSeconds());
         }
-        try (Broker broker = launcher.start(dir, session.fsync(launcher.side()))) {
-            LoadRunner runner =
-                    new LoadRunner(launcher, broker, session.fsync(launcher.side()), dir, memory);
+        boolean fsync = session.fsync(launcher.side());
+        try (Broker broker = launcher.start(dir, fsync);
+                LoadRunner runner = new LoadRunner(launcher, broker, fsync, dir, memory)) {
             for (Step step : steps) {
-                Series series =
+                measured.add(
                         Series.run(
                                 step.metric(),
-                                round == 0 ? 1 : settings.loads(),
+                                settings.loads(),
                                 step.equals(steps.getFirst()),
-                                () -> load(runner, step, round));
-                if (round > 0) {
-                    measured.add(series);
-                }
+                                () -> load(runner, step, round)));
             }
         } catch (RuntimeException e) {
             String problem = "%s, %s: %s".formatted(session.id(), launcher.side(), e.getMessage());
@@ -98,9 +97,7 @@ final class Comparison {
     private Measurement load(LoadRunner runner, Step step, int round) {
         Measurement result = measure(runner, step);
         progress.accept(line(round, result));
-        if (round > 0) {
-            note(result);
-        }
+        note(result);
         return result;
     }
 
@@ -148,7 +145,7 @@ final class Comparison {
                 Locale.ROOT,
                 "%s %-28s %-8s %6.1f MiB/s %,9.0f rec/s p50 %6.2f p99 %7.2f ms client %5.2f broker %5.2f CPU"
                         + " s/M %5.0f MiB others %2.0f%%",
-                round == 0 ? "warm-up" : "run " + round + "  ",
+                "run " + round,
                 m.step(),
                 m.side(),
                 m.result().mibPerSecond(),

@@ -5,12 +5,16 @@ import io.hadron.bench.load.LoadResult;
 import io.hadron.bench.load.Marker;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
-/** Runs steps on one broker. Each step has its own load process and its own stream. */
-final class LoadRunner {
+/**
+ * Runs steps on one broker. All loads share one load process. Each load has its own consumer group,
+ * and its own stream unless it only reads.
+ */
+final class LoadRunner implements AutoCloseable {
     private static final long LIMIT_SECONDS = 300;
 
     private final Launcher launcher;
@@ -18,7 +22,9 @@ final class LoadRunner {
     private final boolean fsync;
     private final Path dir;
     private final WarmPages memory;
-    private int streams;
+    private final Child loads;
+    private final Set<Step> begun = new HashSet<>();
+    private int count;
 
     LoadRunner(Launcher launcher, Broker broker, boolean fsync, Path dir, WarmPages memory) {
         this.launcher = launcher;
@@ -26,22 +32,30 @@ final class LoadRunner {
         this.fsync = fsync;
         this.dir = dir;
         this.memory = memory;
+        List<String> command = new ArrayList<>(launcher.loadCommand());
+        command.add("loads");
+        this.loads = Child.start(command, Map.of(), dir.resolve("load.log"));
     }
 
     Measurement run(Step step) {
-        String stream = "bench-" + ++streams;
-        if (!step.filler().isEmpty()) {
-            try (Child filler = start(step.filler(), stream)) {
-                LoadResult filled = result(filler);
+        boolean first = begun.add(step);
+        String name = "bench-" + ++count;
+        String stream = step.filler().isEmpty() ? name : step.id();
+        Thread limit = loads.limit(LIMIT_SECONDS);
+        try {
+            if (first && !step.filler().isEmpty()) {
+                start(step.filler(), stream, name);
+                LoadResult filled = result();
                 if (!filled.sound()) {
                     throw new IllegalStateException("could not fill the stream: " + filled);
                 }
             }
-        }
-        List<String> arguments = new ArrayList<>(step.arguments());
-        arguments.add("--marks");
-        try (Child load = start(arguments, stream)) {
-            return measure(step, load);
+            List<String> arguments = new ArrayList<>(first ? step.arguments() : step.repetition());
+            arguments.add("--marks");
+            start(arguments, stream, name);
+            return measure(step, first);
+        } finally {
+            limit.interrupt();
         }
     }
 
@@ -49,52 +63,61 @@ final class LoadRunner {
      * Measures one load. The load process stops at the start and the end of the measured part, and
      * waits until it is told to continue.
      */
-    private Measurement measure(Step step, Child load) {
-        load.awaitLine(Marker.BEGIN.line());
+    private Measurement measure(Step step, boolean first) {
+        await(Marker.BEGIN.line());
         Rest.ofBroker(broker);
         Rest.ofDisk();
         // Touching memory disturbs the disk for longer than a latency measurement takes.
-        if (step.metric().isLatency()) {
-            Rest.ofSyncs(dir);
-        } else {
+        if (!step.metric().isLatency()) {
             memory.touch();
+        } else if (first) {
+            Rest.ofSyncs(dir);
         }
         double cpuBefore = Rest.cpu(broker);
         OtherLoad othersBefore = OtherLoad.now();
-        load.goOn();
-        load.awaitLine(Marker.END.line());
+        loads.tell("");
+        await(Marker.END.line());
         OtherLoad othersAfter = OtherLoad.now();
         double mib = broker.residentMib();
         Rest.ofBroker(broker);
         double cpuAfter = Rest.cpu(broker);
-        load.goOn();
+        loads.tell("");
         return new Measurement(
                 step.id(),
                 launcher.side(),
-                result(load),
+                result(),
                 cpuAfter - cpuBefore,
                 mib,
                 othersAfter.shareSince(othersBefore));
     }
 
-    private Child start(List<String> arguments, String stream) {
-        List<String> command = new ArrayList<>(launcher.loadCommand());
-        command.addAll(arguments);
+    private void start(List<String> arguments, String stream, String group) {
+        List<String> command = new ArrayList<>(arguments);
         command.addAll(launcher.loadArguments(broker, fsync));
-        command.addAll(List.of("--stream", stream, "--group", stream, "-o", "json"));
-        Child child = Child.start(command, Map.of(), dir.resolve("load.log"));
-        child.limit(LIMIT_SECONDS);
-        return child;
+        command.addAll(List.of("--stream", stream, "--group", group, "-o", "json"));
+        loads.tell(String.join("\t", command));
     }
 
-    private static LoadResult result(Child load) {
-        @Nullable String line = load.line();
-        while (line != null && !line.startsWith("{")) {
-            line = load.line();
+    private LoadResult result() {
+        String json = await("{");
+        await(Marker.DONE.line());
+        return Json.parse(json, LoadResult.class);
+    }
+
+    private String await(String start) {
+        while (true) {
+            String line = loads.line();
+            if (line != null && line.startsWith(start)) {
+                return line;
+            }
+            if (line == null || line.startsWith(Marker.DONE.line())) {
+                throw loads.failed("ended its load before it printed '" + start + "'");
+            }
         }
-        if (line == null) {
-            throw load.failed("ended without a result");
-        }
-        return Json.parse(line, LoadResult.class);
+    }
+
+    @Override
+    public void close() {
+        loads.close();
     }
 }

@@ -29,6 +29,7 @@ final class ManyPartitions {
     private static final int RECORDS_OF_A_BATCH = 4;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final long POLL_MS = 3_000;
+    private static final int BUSY_PERCENT = 50;
 
     private final HadronLauncher launcher;
     private final Path work;
@@ -54,6 +55,8 @@ final class ManyPartitions {
                         client.admin().apply(ChangeSet.of("many.yaml", streams()));
                         await(() -> client.admin().status().ready());
                     }));
+            // Leaders may still move, and that work neither falls nor belongs to the rest.
+            await(() -> IdleCluster.sample(broker) < BUSY_PERCENT);
             IdleCluster.settle(() -> IdleCluster.sample(broker));
             add(
                     "idle",
@@ -168,7 +171,7 @@ final class ManyPartitions {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException(
-                        "the partitions have no leaders after "
+                        "the partitions have not come to rest after "
                                 + PATIENCE.toMinutes()
                                 + " minutes");
             }

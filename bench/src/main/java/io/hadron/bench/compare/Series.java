@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
  * repeated until the broker stops improving.
  *
  * @param first the first load
- * @param steady the last load
+ * @param steady the last undisturbed load, or the last load if all were disturbed
  * @param fresh whether the first load was also the first one of the broker
  */
 record Series(Measurement first, Measurement steady, int loads, boolean fresh) {
@@ -27,10 +27,16 @@ record Series(Measurement first, Measurement steady, int loads, boolean fresh) {
         boolean improved = true;
         while (done.size() < most && (improved || done.size() < FEWEST)) {
             Measurement next = load.get();
-            improved = improves(metric, next, done);
+            // A disturbed load does not show that the broker has stopped improving.
+            improved = next.spoiled() || improves(metric, next, done);
             done.add(next);
         }
-        return new Series(done.getFirst(), done.getLast(), done.size(), fresh);
+        Measurement steady =
+                done.reversed().stream()
+                        .filter(each -> !each.spoiled())
+                        .findFirst()
+                        .orElse(done.getLast());
+        return new Series(done.getFirst(), steady, done.size(), fresh);
     }
 
     /** The rate of a latency load is fixed, so a warm broker also shows in its CPU time. */

@@ -19,6 +19,8 @@ record Step(
         List<String> arguments,
         List<Goal> goals,
         Bar cpu) {
+    private static final int WARM_UP_DIVISOR = 20;
+
     /** One line of a report: a figure of Hadron against the same figure of another broker. */
     record Goal(Side other, Metric metric, Bar bar) {}
 
@@ -42,6 +44,16 @@ record Step(
                 arguments,
                 List.of(new Goal(Side.KAFKA, metric, bar)),
                 new Bar.None());
+    }
+
+    /** Returns the arguments of a later load, whose warm-up only has to connect the client. */
+    List<String> repetition() {
+        List<String> shorter = new ArrayList<>(arguments);
+        int value = shorter.indexOf("--warmup") + 1;
+        if (value > 0) {
+            shorter.set(value, Long.toString(Long.parseLong(shorter.get(value)) / WARM_UP_DIVISOR));
+        }
+        return shorter;
     }
 
     Metric metric() {

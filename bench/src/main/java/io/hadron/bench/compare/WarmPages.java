@@ -19,19 +19,27 @@ final class WarmPages implements AutoCloseable {
     private static final long FILE_BYTES = 1L << 40;
     private static final int CHUNKS_PER_LOOK = 16;
 
+    /** With less free memory, the end of any process looks like a dropped page cache. */
+    private static final long LEAST_JUDGED_MIB = 8 << 10;
+
     private final FileChannel sparse;
     private final ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK);
 
-    private WarmPages(FileChannel sparse) {
+    private boolean wanted;
+    private boolean lost;
+
+    private WarmPages(FileChannel sparse, boolean wanted) {
         this.sparse = sparse;
+        this.wanted = wanted;
     }
 
     /**
      * Creates the sparse file.
      *
      * @param dir directory on a file system that supports sparse files
+     * @param wanted if false, no memory is touched
      */
-    static WarmPages in(Path dir) {
+    static WarmPages in(Path dir, boolean wanted) {
         try {
             FileChannel channel =
                     FileChannel.open(
@@ -42,7 +50,7 @@ final class WarmPages implements AutoCloseable {
                             StandardOpenOption.WRITE,
                             StandardOpenOption.DELETE_ON_CLOSE);
             channel.write(ByteBuffer.allocate(1), FILE_BYTES - 1);
-            return new WarmPages(channel);
+            return new WarmPages(channel, wanted);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -50,6 +58,9 @@ final class WarmPages implements AutoCloseable {
 
     /** Touches the memory that is free now. Does not displace other data from the page cache. */
     void touch() {
+        if (!wanted) {
+            return;
+        }
         try {
             long most = Machine.freeMib();
             for (long mib = 0; mib < most && Machine.freeMib() > LEFT_FREE_MIB; ) {
@@ -62,9 +73,18 @@ final class WarmPages implements AutoCloseable {
                     sparse.position(0);
                 }
             }
+            if (Machine.freeMib() > LEFT_FREE_MIB + most / 2 && most > LEAST_JUDGED_MIB) {
+                lost = true;
+                wanted = false;
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Whether the machine has dropped the touched pages. No memory is touched after that. */
+    boolean isLost() {
+        return lost;
     }
 
     @Override

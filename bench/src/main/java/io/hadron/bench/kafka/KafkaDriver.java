@@ -15,21 +15,26 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 
 /** Measures Apache Kafka with its own client. Loaded by name. */
 public final class KafkaDriver implements LoadDriver {
     private static final int IN_FLIGHT_REQUESTS = 5;
+    private static final int LEADER_ATTEMPTS = 100;
+    private static final long LEADER_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long ADMIN_SECONDS = 30;
 
     private final LoadSpec spec;
@@ -53,6 +58,29 @@ public final class KafkaDriver implements LoadDriver {
                 new NewTopic(name, partitions, (short) spec.target().replicas())
                         .configs(spec.target().topicConfig());
         await(admin.createTopics(List.of(wanted)).all().toCompletionStage());
+        awaitLeaders(name, partitions);
+    }
+
+    /**
+     * Waits until all partitions of a new topic serve. If a leader refuses the first batch of an
+     * idempotent producer and takes the second, the first one can stay out of sequence for good.
+     */
+    private void awaitLeaders(String name, int partitions) {
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        for (int i = 0; i < partitions; i++) {
+            ends.put(new TopicPartition(name, i), OffsetSpec.latest());
+        }
+        for (int attempt = 1; ; attempt++) {
+            try {
+                var _ = await(admin.listOffsets(ends).all().toCompletionStage());
+                return;
+            } catch (IllegalStateException e) {
+                if (attempt == LEADER_ATTEMPTS || !(e.getCause() instanceof RetriableException)) {
+                    throw e;
+                }
+                LockSupport.parkNanos(LEADER_PAUSE_NANOS);
+            }
+        }
     }
 
     @Override

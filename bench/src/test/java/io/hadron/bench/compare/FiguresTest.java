@@ -29,6 +29,20 @@ class FiguresTest {
     }
 
     @Test
+    void aRepeatedLoadHasAShortWarmUpAndTheSameRecords() {
+        Step step =
+                new Step(
+                        "id",
+                        "title",
+                        Metric.MIB_PER_SECOND,
+                        new Bar.None(),
+                        List.of(),
+                        List.of("produce", "--warmup", "400", "--records", "400"));
+        assertThat(step.repetition())
+                .containsExactly("produce", "--warmup", "20", "--records", "400");
+    }
+
+    @Test
     void processNamesMayHoldAnything() {
         ProcessStat stat =
                 ProcessStat.parse(
@@ -195,6 +209,24 @@ class FiguresTest {
                         true,
                         () -> oneByOne(Side.KAFKA, p50.next()).steady());
         assertThat(series.loads()).isEqualTo(4);
+    }
+
+    @Test
+    void aDisturbedLoadNeitherEndsASeriesNorStandsForIt() {
+        Measurement disturbed = new Measurement("id", Side.KAFKA, result(5, 0), 1, 100, 0.4);
+        var loads =
+                List.of(
+                                measurement(Side.KAFKA, 10, 1),
+                                measurement(Side.KAFKA, 20, 1),
+                                disturbed,
+                                measurement(Side.KAFKA, 30, 1),
+                                disturbed)
+                        .iterator();
+
+        Series series = Series.run(Metric.MIB_PER_SECOND, 5, true, loads::next);
+
+        assertThat(series.loads()).isEqualTo(5);
+        assertThat(series.steady().result().mibPerSecond()).isEqualTo(30);
     }
 
     private static Series series(double... rates) {
