@@ -11,6 +11,7 @@ import io.hadron.harness.workload.TransactionLoad;
 import io.hadron.harness.workload.WorkloadSpec;
 import io.hadron.proto.TransactionIds;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -52,7 +53,10 @@ final class TransactionScenarios {
                         20,
                         direct,
                         MANY,
-                        (run, _) -> run.kill(TransactionIds.STREAM)),
+                        (run, _) -> {
+                            run.awaitBalanced();
+                            run.kill(TransactionIds.STREAM);
+                        }),
                 of(
                         "F61",
                         "kill -9 of the leader of a participant",
@@ -145,6 +149,24 @@ final class TransactionScenarios {
         trial.expect(
                 Stage.await(MOVES_WITHIN, () -> load.hasMovedSince(from)),
                 "V1: transactions do not continue");
+    }
+
+    /**
+     * Waits until a restarted node leads its share again. An earlier kill would measure the start
+     * of that node, too; F61 has such kills.
+     */
+    private void awaitBalanced() throws InterruptedException {
+        long deadline = System.nanoTime() + MOVES_WITHIN.toNanos();
+        boolean balanced;
+        do {
+            balanced =
+                    stage.client().admin().rebalance() == 0
+                            && stage.view().isWhole()
+                            && Arrays.stream(stage.view().leaders(TransactionIds.STREAM))
+                                    .allMatch(led -> led > 0);
+            awaitMoving();
+        } while (!balanced && System.nanoTime() - deadline < 0);
+        trial.expect(balanced, "V1: the leaders do not spread over all nodes again");
     }
 
     private void measured(String what, Stage.Step fault) throws Exception {

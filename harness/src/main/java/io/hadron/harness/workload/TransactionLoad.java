@@ -36,7 +36,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,6 +51,10 @@ public final class TransactionLoad implements AutoCloseable {
 
     private static final int PARTITIONS = 3;
     private static final int TOKENS_PER_CLIENT = 6;
+
+    /** Transactions a second of all clients together, if they took no time. */
+    private static final int RATE = 100;
+
     private static final Duration POLL = Duration.ofMillis(50);
     private static final List<String> WATCHERS = List.of("passing", "waiting");
     private static final String DDL =
@@ -84,10 +87,7 @@ public final class TransactionLoad implements AutoCloseable {
     private volatile boolean ending;
     private volatile boolean closed;
 
-    /**
-     * Starts the clients. Together they try about 100 transactions a second. On two slow cores this
-     * load lengthens a fail-over.
-     */
+    /** Starts the clients. */
     public TransactionLoad(String url, int count, long seed) {
         admin = connect(url);
         admin.admin().apply(ChangeSet.of("transactions.yaml", DDL));
@@ -102,6 +102,7 @@ public final class TransactionLoad implements AutoCloseable {
             lastCommit.set(i, System.nanoTime());
         }
         WATCHERS.forEach(this::watch);
+        Duration meanPause = Duration.ofSeconds((long) count * PARTITIONS).dividedBy(RATE);
         for (int i = 0; i < count; i++) {
             Consumer consumer =
                     connect(url)
@@ -115,7 +116,7 @@ public final class TransactionLoad implements AutoCloseable {
                             .name("mover-" + i)
                             .uncaughtExceptionHandler(
                                     (_, failure) -> errors.add(failure.toString()))
-                            .start(() -> work(consumer, random, Duration.ofMillis(10L * count))));
+                            .start(() -> work(consumer, random, meanPause)));
         }
     }
 
@@ -145,22 +146,37 @@ public final class TransactionLoad implements AutoCloseable {
                 message.offset());
     }
 
-    private void work(Consumer consumer, Random random, Duration pace) {
+    private void work(Consumer consumer, Random random, Duration meanPause) {
+        PacedQueue<Delivery> tokens =
+                new PacedQueue<>(PARTITIONS, Delivery::partition, System.nanoTime());
         while (!closed) {
-            Delivery token = consumer.poll(POLL);
-            if (token != null) {
-                try (Transaction tx = token.begin()) {
-                    move(tx, token, random);
-                } catch (HadronException e) {
-                    failed(e);
-                    token.nack();
+            Delivery token = tokens.takeDue(System.nanoTime());
+            if (token == null) {
+                Delivery next = consumer.poll(tokens.untilDue(System.nanoTime(), POLL));
+                if (next != null) {
+                    tokens.add(next);
                 }
-                LockSupport.parkNanos(pace.toNanos());
+            } else if (tryToMove(token, random)) {
+                tokens.pause(
+                        token.partition(),
+                        System.nanoTime()
+                                + meanPause.toNanos() / 2
+                                + random.nextLong(meanPause.toNanos()));
             }
         }
     }
 
-    private void move(Transaction tx, Delivery token, Random random) {
+    private boolean tryToMove(Delivery token, Random random) {
+        try (Transaction tx = token.begin()) {
+            return move(tx, token, random) == Outcome.OK;
+        } catch (HadronException e) {
+            failed(e);
+            token.nack();
+            return false;
+        }
+    }
+
+    private Outcome move(Transaction tx, Delivery token, Random random) {
         List<Written> records = new ArrayList<>();
         String id = "without an id " + values.incrementAndGet();
         Outcome outcome = Outcome.FAIL;
@@ -198,6 +214,7 @@ public final class TransactionLoad implements AutoCloseable {
             }
         }
         history.add(new Transacted(id, written(token).value(), records, outcome));
+        return outcome;
     }
 
     private void publish(
