@@ -135,13 +135,13 @@ final class DeliverySession implements ChannelHandler {
     }
 
     /**
-     * Notes that the application receives a message; {@link #reportTakes} sends the notes. Any
-     * thread.
+     * Notes that the application receives consecutive messages; {@link #reportTakes} sends the
+     * notes. Any thread.
      */
-    void take(Push push, long offset) {
+    void take(Push push, long first, int count) {
         if (reportsTakes && open) {
             activity.seen();
-            int unused = queue.take(push, offset, 1);
+            int unused = queue.take(push, first, count);
         }
     }
 

@@ -58,6 +58,11 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
         return permission;
     }
 
+    /** Returns the group's answer to {@link #askPermission}; null = the group was not asked. */
+    @Nullable CompletableFuture<Void> permission() {
+        return permission;
+    }
+
     /** Returns the time of the question to the group, as {@link System#nanoTime}. */
     long askedNanos() {
         return askedNanos;

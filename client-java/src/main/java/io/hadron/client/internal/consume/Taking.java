@@ -41,7 +41,7 @@ final class Taking {
             }
             CompletableFuture<Void> permission = next.askPermission();
             if (permission == null) {
-                next.push().session().take(next.push(), next.offset());
+                next.push().session().take(next.push(), next.offset(), 1);
                 next.push().session().reportTakes();
                 return next;
             }
@@ -80,20 +80,14 @@ final class Taking {
 
     private List<GroupDelivery> permitted(List<GroupDelivery> found, long deadlineNanos)
             throws InterruptedException {
-        // Send all reports and questions first, so that they share a request.
-        Set<DeliverySession> sessions = new LinkedHashSet<>();
-        for (GroupDelivery each : found) {
-            if (each.askPermission() == null) {
-                each.push().session().take(each.push(), each.offset());
-                sessions.add(each.push().session());
-            }
+        if (!reportOrAsk(found)) {
+            return found;
         }
-        sessions.forEach(DeliverySession::reportTakes);
         List<GroupDelivery> given = new ArrayList<>(found.size());
         List<GroupDelivery> later = new ArrayList<>(0);
         try {
             for (GroupDelivery each : found) {
-                CompletableFuture<Void> permission = each.askPermission();
+                CompletableFuture<Void> permission = each.permission();
                 switch (permission == null
                         ? Answer.YES
                         : await(each, permission, answerDeadline(each, deadlineNanos))) {
@@ -106,6 +100,46 @@ final class Taking {
             inbox.putBack(later);
         }
         return given;
+    }
+
+    /**
+     * Sends all reports and questions at once, so that they share a request. Returns whether the
+     * group has to answer a question.
+     */
+    private static boolean reportOrAsk(List<GroupDelivery> found) {
+        Set<DeliverySession> sessions = new LinkedHashSet<>();
+        boolean asked = false;
+        int next = 0;
+        while (next < found.size()) {
+            GroupDelivery first = found.get(next);
+            int count = 1;
+            if (first.askPermission() == null) {
+                count = runLength(found, next);
+                first.push().session().take(first.push(), first.offset(), count);
+                sessions.add(first.push().session());
+            } else {
+                asked = true;
+            }
+            next += count;
+        }
+        sessions.forEach(DeliverySession::reportTakes);
+        return asked;
+    }
+
+    /** Counts consecutive messages of one push. They share a look at the clock and a report. */
+    private static int runLength(List<GroupDelivery> found, int from) {
+        GroupDelivery first = found.get(from);
+        int count = 1;
+        while (from + count < found.size()) {
+            GroupDelivery next = found.get(from + count);
+            if (next.push() != first.push()
+                    || next.offset() != first.offset() + count
+                    || next.permission() != null) {
+                break;
+            }
+            count++;
+        }
+        return count;
     }
 
     private static long answerDeadline(GroupDelivery asked, long pollDeadlineNanos) {
