@@ -1,8 +1,13 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.storage.StoreClosedException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -11,29 +16,72 @@ import org.rocksdb.RocksIterator;
 
 /** The logs of the store. Opening the store finds the bounds of each log with a few seeks. */
 final class LogTable {
+    private static final int THREADS = 8;
+    private static final int LOGS_PER_TASK = 100;
+
     private final ConcurrentHashMap<Long, StoredLog> logs = new ConcurrentHashMap<>();
 
     static LogTable recover(Engine engine) throws RocksDBException {
-        LogTable table = new LogTable();
+        List<StoredLog> found = new ArrayList<>();
         try (NativeScope scope = new NativeScope()) {
             ReadOptions options = scope.own(new ReadOptions().setVerifyChecksums(true));
             RocksIterator it = scope.own(engine.db().newIterator(engine.meta(), options));
             // The rows about payload files follow after all low marks.
             for (it.seekToFirst(); it.isValid() && !PayloadRow.isKey(it.key()); it.next()) {
-                long group = ByteBuffer.wrap(it.key()).getLong();
-                long lowMark = ByteBuffer.wrap(it.value()).getLong();
-                table.logs.put(group, recover(engine, group, lowMark));
+                StoredLog log = new StoredLog(ByteBuffer.wrap(it.key()).getLong());
+                log.registered = true;
+                log.emptyAt(ByteBuffer.wrap(it.value()).getLong());
+                found.add(log);
             }
             it.status();
         }
+        findBounds(engine, found);
+        LogTable table = new LogTable();
+        found.forEach(log -> table.logs.put(log.group, log));
         return table;
     }
 
-    private static StoredLog recover(Engine engine, long group, long lowMark)
-            throws RocksDBException {
-        StoredLog log = new StoredLog(group);
-        log.registered = true;
-        log.emptyAt(lowMark);
+    /**
+     * RocksDB reads the whole batch at which a seek ends, so the seeks mostly wait for the disk.
+     */
+    private static void findBounds(Engine engine, List<StoredLog> logs) throws RocksDBException {
+        List<Future<?>> parts = new ArrayList<>();
+        // The close waits for all threads, also after an interrupt: they use the native engine.
+        try (ExecutorService threads =
+                Executors.newFixedThreadPool(
+                        THREADS, Thread.ofPlatform().name("hadron-storage-open").factory())) {
+            for (int from = 0; from < logs.size(); from += LOGS_PER_TASK) {
+                List<StoredLog> part =
+                        logs.subList(from, Math.min(logs.size(), from + LOGS_PER_TASK));
+                parts.add(
+                        threads.submit(() -> {
+                            for (StoredLog log : part) {
+                                findBounds(engine, log);
+                            }
+                            return part;
+                        }));
+            }
+        }
+        for (Future<?> part : parts) {
+            switch (part.state()) {
+                case SUCCESS -> {}
+                case FAILED -> {
+                    switch (part.exceptionNow()) {
+                        case RocksDBException e -> throw e;
+                        case RuntimeException e -> throw e;
+                        case Error e -> throw e;
+                        case Throwable e -> throw new IllegalStateException(e);
+                    }
+                }
+                case RUNNING, CANCELLED ->
+                        throw new StoreClosedException("the opening thread was interrupted");
+            }
+        }
+    }
+
+    private static void findBounds(Engine engine, StoredLog log) throws RocksDBException {
+        long group = log.group;
+        long lowMark = log.lowMark;
         try (LogCursor cursor = LogCursor.ofPositions(engine, group, lowMark, Long.MAX_VALUE)) {
             if (cursor.seekToLast()) {
                 log.end = cursor.lastOffset() + 1;
@@ -45,7 +93,6 @@ final class LogTable {
         }
         log.deletedPosition = log.lowPosition - undeleted(engine, group, lowMark);
         log.publish();
-        return log;
     }
 
     /** The size of the batches below the low mark that an earlier process did not delete. */
