@@ -27,7 +27,7 @@ final class CommitNews {
     private final Shard shard;
     private final DiskReads copies;
     private final LongSupplier nanoTime;
-    private final Deque<Held> held = new ArrayDeque<>();
+    private final Deque<Held> held = new ArrayDeque<>(0);
     private boolean scheduled;
 
     /** End offset and time of the append whose commit is being timed; an end of 0 means none. */

@@ -31,7 +31,7 @@ final class LogSender {
     /** Reads of entries that are appended but neither in memory nor on disk yet. */
     private final List<ReplicationEffect.ReadEntries> early = new ArrayList<>();
 
-    private final Deque<ReplicationEffect.ReadEntries> asked = new ArrayDeque<>();
+    private final Deque<ReplicationEffect.ReadEntries> asked = new ArrayDeque<>(0);
     private List<StoredBatch> batches = List.of();
     private final ReadAhead ahead;
     private final StateSender states;

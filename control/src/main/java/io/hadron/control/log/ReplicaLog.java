@@ -48,7 +48,7 @@ public final class ReplicaLog {
     private final GivenUp givenUp;
     private final Runnable turnEnd = this::endTurn;
     private final RestlessLogs.Ticked ticked = this::tick;
-    private final Deque<ReplicationInput> later = new ArrayDeque<>();
+    private final Deque<ReplicationInput> later = new ArrayDeque<>(0);
     private final Set<NodeId> members = new TreeSet<>();
     private final Incoming incoming;
     private final LogEffects effects;

@@ -14,7 +14,7 @@ public final class PendingEffects {
 
     private record Gate(long end, List<Effect> effects) {}
 
-    private final Deque<Gate> gates = new ArrayDeque<>();
+    private final Deque<Gate> gates = new ArrayDeque<>(0);
     private List<Effect> undated = new ArrayList<>();
 
     /**

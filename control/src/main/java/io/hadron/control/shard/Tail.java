@@ -9,8 +9,11 @@ import org.jspecify.annotations.Nullable;
  * Shard thread only.
  */
 public final class Tail {
+    /** Starts small because most partitions are idle. */
+    private static final int FIRST_ROOM = 2;
+
     private final TailCache cache;
-    private @Nullable StoredBatch[] ring = new StoredBatch[8];
+    private @Nullable StoredBatch[] ring = new StoredBatch[FIRST_ROOM];
     private int head;
     private int size;
     private int closings;
@@ -73,7 +76,7 @@ public final class Tail {
         }
         closings++;
         cache.closed(size);
-        ring = new StoredBatch[8];
+        ring = new StoredBatch[FIRST_ROOM];
         size = 0;
         head = 0;
     }

@@ -27,7 +27,7 @@ final class EarlyCalls {
     private final Shard shard;
     private final BooleanSupplier coming;
     private final Consumer<ProduceCall> then;
-    private final Deque<Early> calls = new ArrayDeque<>();
+    private final Deque<Early> calls = new ArrayDeque<>(0);
     private boolean checked;
 
     /**

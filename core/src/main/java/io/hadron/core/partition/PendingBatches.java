@@ -30,7 +30,7 @@ final class PendingBatches {
     }
 
     private final ProducerTable table;
-    private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Deque<Entry> entries = new ArrayDeque<>(0);
 
     /** Committed changes since the last checkpoint, by producer id. */
     private final Map<Long, ProducerChange> unstored = new LinkedHashMap<>();

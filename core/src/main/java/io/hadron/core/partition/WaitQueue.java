@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitQueue<T> {
 
-    /** Starts small: each partition has three queues, and most partitions are idle. */
-    private static final int FIRST_ROOM = 2;
+    /** Starts empty: each partition has three queues, and most partitions are idle. */
+    private static final long[] NO_LONGS = {};
 
-    private long[] ends = new long[FIRST_ROOM];
-    private long[] deadlines = new long[FIRST_ROOM];
-    private @Nullable Object[] tickets = new @Nullable Object[FIRST_ROOM];
+    private static final @Nullable Object[] NO_TICKETS = {};
+
+    private long[] ends = NO_LONGS;
+    private long[] deadlines = NO_LONGS;
+    private @Nullable Object[] tickets = NO_TICKETS;
     private int head;
     private int count;
     private long reached;
@@ -123,10 +125,10 @@ final class WaitQueue<T> {
     }
 
     private void grow() {
-        int capacity = ends.length;
-        long[] newEnds = new long[capacity * 2];
-        long[] newDeadlines = new long[capacity * 2];
-        @Nullable Object[] newTickets = new @Nullable Object[capacity * 2];
+        int capacity = Math.max(2, 2 * ends.length);
+        long[] newEnds = new long[capacity];
+        long[] newDeadlines = new long[capacity];
+        @Nullable Object[] newTickets = new @Nullable Object[capacity];
         for (int i = 0; i < count; i++) {
             newEnds[i] = ends[slot(i)];
             newDeadlines[i] = deadlines[slot(i)];

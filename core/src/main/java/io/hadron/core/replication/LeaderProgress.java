@@ -88,7 +88,7 @@ final class LeaderProgress {
             }
             PeerProgress peer = find(before, id);
             if (peer == null) {
-                peer = new PeerProgress(id, context.window);
+                peer = new PeerProgress(id);
                 peer.patience = PATIENCE_TICKS;
                 peer.learner = designation.learners().contains(id);
                 peer.learnerTarget = learnerTarget();

@@ -91,20 +91,20 @@ final class PeerProgress {
 
     int nextRepeat = 1;
 
-    private final long[] sentEnds;
-    private final int[] sentBytes;
+    /** A ring that grows up to the push window, since most logs are idle. */
+    private long[] sentEnds = new long[1];
+
+    private int[] sentBytes = new int[1];
     private int sentHead;
     private int sentCount;
     private long bytesOnTheWay;
 
-    PeerProgress(NodeId id, PushWindow window) {
+    PeerProgress(NodeId id) {
         this.id = id;
-        this.sentEnds = new long[window.messages()];
-        this.sentBytes = new int[window.messages()];
     }
 
     boolean hasRoom(PushWindow window) {
-        return sentCount < sentEnds.length && bytesOnTheWay < window.bytes();
+        return sentCount < window.messages() && bytesOnTheWay < window.bytes();
     }
 
     boolean isAnythingOnTheWay() {
@@ -116,12 +116,27 @@ final class PeerProgress {
     }
 
     void sent(long end, int bytes) {
+        if (sentCount == sentEnds.length) {
+            grow();
+        }
         int slot = (sentHead + sentCount) % sentEnds.length;
         sentEnds[slot] = end;
         sentBytes[slot] = bytes;
         sentCount++;
         bytesOnTheWay += bytes;
         next = end;
+    }
+
+    private void grow() {
+        long[] ends = new long[2 * sentCount];
+        int[] bytes = new int[2 * sentCount];
+        for (int i = 0; i < sentCount; i++) {
+            ends[i] = sentEnds[(sentHead + i) % sentCount];
+            bytes[i] = sentBytes[(sentHead + i) % sentCount];
+        }
+        sentEnds = ends;
+        sentBytes = bytes;
+        sentHead = 0;
     }
 
     /** Removes acknowledged entries from the push window. */

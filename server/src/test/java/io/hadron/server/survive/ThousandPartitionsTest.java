@@ -1,12 +1,15 @@
 package io.hadron.server.survive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Consumer;
 import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Receipt;
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -25,6 +28,9 @@ class ThousandPartitionsTest {
     private static final int RECORDS_IN_FEW = 20_000;
     private static final Duration BOUND = Duration.ofSeconds(20);
     private static final long MEMORY_BOUND = 1L << 30;
+
+    /** A replica and its entry in the metadata, without room for the garbage collector. */
+    private static final long HEAP_AT_REST = 4_600;
 
     @TempDir private Path data;
 
@@ -53,6 +59,39 @@ class ThousandPartitionsTest {
         }
         if (Boolean.getBoolean("hadron.figures")) {
             System.out.println(figures);
+        }
+    }
+
+    /** A node accepts as many partitions as {@code HeapNeed} computes, so they must fit. */
+    @Test
+    void anIdlePartitionNeedsNoMoreHeapThanNodesAssume() throws Exception {
+        int partitions = 4_000;
+        try (NodeProcess node = new NodeProcess(data).jvm("-XX:+UseCompactObjectHeaders").start();
+                HadronClient client = HadronClient.connect(node.url())) {
+            createAndAwait(client, "first", 10);
+            long before = liveHeap(node);
+            createAndAwait(client, "many", partitions);
+            assertThat((liveHeap(node) - before) / partitions).isBetween(1_000L, HEAP_AT_REST);
+        }
+    }
+
+    private static void createAndAwait(HadronClient client, String stream, int partitions) {
+        Streams.apply(
+                client,
+                "{kind: Stream, metadata: {name: %s}, spec: {partitions: %d}}"
+                        .formatted(stream, partitions));
+        await().atMost(Duration.ofMinutes(1)).until(() -> client.admin().status().ready());
+    }
+
+    /** The histogram follows a full collection, and ends with the sum. */
+    private static long liveHeap(NodeProcess node) throws IOException {
+        String jcmd = Path.of(NodeProcess.JAVA).resolveSibling("jcmd").toString();
+        Process process =
+                new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.class_histogram").start();
+        try (BufferedReader lines = process.inputReader()) {
+            String total =
+                    lines.lines().filter(line -> line.startsWith("Total")).toList().getLast();
+            return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
         }
     }
 
