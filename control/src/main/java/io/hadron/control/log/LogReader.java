@@ -157,7 +157,9 @@ public final class LogReader {
      * without the data: a lack of direct buffers must not stop them.
      */
     public ReadResult readFromDisk(long group, long from, long end, int maxBytes) {
-        return readFromDisk(group, from, end, maxBytes, ON_HEAP, false);
+        // A node opens thousands of short logs at its start.
+        int room = Math.clamp(store.bounds(group).sizeBytes(), 1, maxBytes);
+        return readFromDisk(group, from, end, room, ON_HEAP, false);
     }
 
     private ReadResult readFromDisk(

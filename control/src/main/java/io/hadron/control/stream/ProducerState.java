@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
  */
 final class ProducerState {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerState.class);
+
+    /** Most logs have few batches behind their checkpoint, and each read allocates its room. */
+    private static final int FIRST_READ_BYTES = 16 << 10;
+
     private static final byte PREFIX = 'p';
     private static final byte[] APPLIED = "sa".getBytes(StandardCharsets.US_ASCII);
     private final long group;
@@ -113,8 +117,10 @@ final class ProducerState {
         LogBounds bounds = shard.store().bounds(group);
         BatchView view = new BatchView();
         boolean whole = true;
+        int room = Math.min(FIRST_READ_BYTES, readBytes);
         for (long next = Math.max(applied, bounds.lowMark()); next < bounds.end(); ) {
-            List<StoredBatch> found = batches(next, bounds.end(), whole);
+            List<StoredBatch> found = batches(next, bounds.end(), room, whole);
+            room = Math.min(2 * room, readBytes);
             if (found.isEmpty()) {
                 if (transactions.needsNextBatch()) {
                     throw new IllegalArgumentException(
@@ -145,8 +151,8 @@ final class ProducerState {
     /**
      * Returns no batches if the log is damaged; readers get an error when they reach the damage.
      */
-    private List<StoredBatch> batches(long from, long end, boolean firstDamage) {
-        return switch (reader.readFromDisk(group, from, end, readBytes)) {
+    private List<StoredBatch> batches(long from, long end, int room, boolean firstDamage) {
+        return switch (reader.readFromDisk(group, from, end, room)) {
             case ReadResult.Batches found when !found.batches().isEmpty() -> found.batches();
             case ReadResult.Damaged damaged -> {
                 if (firstDamage) {

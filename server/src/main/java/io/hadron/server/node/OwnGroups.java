@@ -3,7 +3,10 @@ package io.hadron.server.node;
 import io.hadron.control.node.Partitions;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -13,11 +16,31 @@ import java.util.function.Supplier;
  * other. Groups that this node has given up do not delay the start: an operator must decide on
  * them, and needs a running node.
  */
-record OwnGroups(NodeId self, Supplier<MetadataView> metadata, Partitions partitions) {
+final class OwnGroups {
+    private final NodeId self;
+    private final Supplier<MetadataView> metadata;
+    private final Partitions partitions;
+
+    /** Each check goes on where the last one stopped, since a node may have 100,000 groups. */
+    private final Deque<ControlGroupId> missing = new ArrayDeque<>();
+
+    OwnGroups(NodeId self, Supplier<MetadataView> metadata, Partitions partitions) {
+        this.self = self;
+        this.metadata = metadata;
+        this.partitions = partitions;
+        metadata.get().controlGroups().forEach(group -> missing.add(group.id()));
+    }
+
     boolean areThere() {
-        return metadata.get().controlGroups().stream()
-                .filter(group -> group.replicas().contains(self))
-                .allMatch(this::isThere);
+        MetadataView view = metadata.get();
+        while (!missing.isEmpty()) {
+            ControlGroup group = view.controlGroup(missing.element());
+            if (group != null && group.replicas().contains(self) && !isThere(group)) {
+                return false;
+            }
+            missing.remove();
+        }
+        return true;
     }
 
     private boolean isThere(ControlGroup group) {
