@@ -34,6 +34,7 @@ final class LeaderWatch {
     private final LogSurvey survey;
     private final Predicate<NodeId> connected;
     private final AtomicBoolean replacing = new AtomicBoolean();
+    private final TimeShare share = new TimeShare();
     private LeaderJudge judge = new LeaderJudge(LeaderJudge.LeaderSettings.DEFAULT);
     private boolean fresh = true;
 
@@ -88,8 +89,14 @@ final class LeaderWatch {
     }
 
     private synchronized List<ControlGroup> due(MetadataView view) {
+        long begun = nowMs();
+        if (!share.isDue(begun)) {
+            return List.of();
+        }
         fresh = false;
-        return judge.due(view, nowMs());
+        List<ControlGroup> due = judge.due(view, begun);
+        share.spent(begun, nowMs());
+        return due;
     }
 
     private void replace(MetadataView view, List<ControlGroup> due) {
