@@ -1,6 +1,7 @@
 package io.hadron.control.node;
 
 import io.hadron.control.log.TermReports;
+import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.GroupTerm;
 import io.hadron.core.cluster.MetadataCommand.ReportEstablished;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EstablishedReports implements TermReports {
     private static final Logger LOG = LoggerFactory.getLogger(EstablishedReports.class);
-    private static final int MAX_GROUPS = 5_000;
+
     private static final long RETRY_MS = 50;
 
     /** Maximum number of unanswered commands. */
@@ -147,7 +148,7 @@ public final class EstablishedReports implements TermReports {
             }
             commands++;
             var entries = waiting.entrySet().iterator();
-            while (batch.size() < MAX_GROUPS && entries.hasNext()) {
+            while (batch.size() < MetadataCommand.STEP && entries.hasNext()) {
                 Map.Entry<Long, Long> entry = entries.next();
                 batch.add(new GroupTerm(new ControlGroupId(entry.getKey()), entry.getValue()));
                 asked.put(entry.getKey(), entry.getValue());

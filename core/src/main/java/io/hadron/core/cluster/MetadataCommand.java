@@ -9,6 +9,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.Tombstone.Purge;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -21,6 +22,21 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MetadataCommand {
     /** The most entries in one batched command. */
     int MAX_BATCH = 20_000;
+
+    /**
+     * The most entries that a node puts into one command. The controller's leader steps down if one
+     * command takes seconds to apply, and its successor would plan the same changes again.
+     */
+    int STEP = 2_000;
+
+    /** Splits entries into the parts of one command each. */
+    static <T> List<List<T>> steps(List<T> entries) {
+        List<List<T>> steps = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i += STEP) {
+            steps.add(entries.subList(i, Math.min(entries.size(), i + STEP)));
+        }
+        return steps;
+    }
 
     /**
      * Registers a new node and gives it an id. The same store id always gets the same id. The node

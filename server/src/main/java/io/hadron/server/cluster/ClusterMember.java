@@ -51,6 +51,9 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
     private static final long CLOCK_MS = 10_000;
     private static final long ENDS_MS = 2_000;
 
+    /** A node that has just started may need this long for its first connections. */
+    private static final long CONNECTING_MS = 1_500;
+
     /** An isolated node runs the {@link #whenAlone} actions on every tenth check. */
     private static final int ALONE_LOOKS = 10;
 
@@ -306,9 +309,18 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
                                     .submit(new MetadataCommand.NodeReachable(node, session));
                 }
             }
-            case JudgeEffect.Isolated() ->
-                    LOG.warn(
-                            "this node reaches no majority of the cluster, so it declares no node lost");
+            case JudgeEffect.Isolated() -> {
+                var _ =
+                        timer.schedule(
+                                () -> warnIfAlone(known), CONNECTING_MS, TimeUnit.MILLISECONDS);
+            }
+        }
+    }
+
+    /** On the timer, like the watch. */
+    private static void warnIfAlone(Parts known) {
+        if (known.watch().isAlone()) {
+            LOG.warn("this node reaches no majority of the cluster, so it declares no node lost");
         }
     }
 
@@ -360,7 +372,9 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
             LOG.warn(
                     "{} leaders reach too few of their followers; other nodes take over",
                     due.size());
-            var _ = known.controller().submit(new MetadataCommand.StartTerms(due));
+            for (List<TermChange> step : MetadataCommand.steps(due)) {
+                var _ = known.controller().submit(new MetadataCommand.StartTerms(step));
+            }
         }
     }
 

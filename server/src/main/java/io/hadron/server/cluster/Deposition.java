@@ -79,6 +79,10 @@ final class Deposition {
         List<NodesLost> commands =
                 LeaderChoice.commands(view, lost, logs, few ? Set.of() : found.inUse());
         for (NodesLost command : commands) {
+            if (!command.equals(commands.getFirst())
+                    && lost.stream().allMatch(node -> isBack(metadata.get(), node))) {
+                return; // a further command would mark the nodes as down again
+            }
             long sent = System.nanoTime();
             var result = sender.submit(command).toCompletableFuture().join();
             LOG.info(
@@ -88,7 +92,7 @@ final class Deposition {
                     command.leaders().size(),
                     (System.nanoTime() - sent) / 1_000_000,
                     brief(result.toString()));
-            if (!command.equals(commands.getLast())) {
+            if (commands.size() > 1 && command.equals(commands.getFirst())) {
                 long deadline = asked + TimeUnit.MILLISECONDS.toNanos(IN_USE_MS);
                 boolean _ = Takeover.await(metadata, command.leaders(), deadline);
                 Takeover.lull();
@@ -98,6 +102,11 @@ final class Deposition {
 
     private static String brief(String text) {
         return text.length() <= 200 ? text : text.substring(0, 200) + "...";
+    }
+
+    private static boolean isBack(MetadataView view, LostNode lost) {
+        NodeInfo node = view.node(lost.node());
+        return node != null && node.isUp();
     }
 
     private static boolean isUp(MetadataView view, LostNode lost) {

@@ -59,10 +59,8 @@ public final class LeaderChoice {
         List<LostNode> nodes = List.copyOf(lost);
         List<NodesLost> commands = new ArrayList<>();
         for (List<NewLeader> leaders : inUseFirst(view, choose(view, gone, survey), inUse)) {
-            for (int i = 0; i < leaders.size(); i += MetadataCommand.MAX_BATCH) {
-                int end = Math.min(leaders.size(), i + MetadataCommand.MAX_BATCH);
-                commands.add(new NodesLost(nodes, leaders.subList(i, end)));
-            }
+            MetadataCommand.steps(leaders)
+                    .forEach(step -> commands.add(new NodesLost(nodes, step)));
         }
         return commands.isEmpty() ? List.of(new NodesLost(nodes, List.of())) : commands;
     }

@@ -72,7 +72,7 @@ public final class RequestQueue {
     private static <T> List<T> take(Iterable<T> queue) {
         List<T> batch = new ArrayList<>();
         Iterator<T> rest = queue.iterator();
-        while (rest.hasNext() && batch.size() < MetadataCommand.MAX_BATCH) {
+        while (rest.hasNext() && batch.size() < MetadataCommand.STEP) {
             batch.add(rest.next());
             rest.remove();
         }

@@ -125,13 +125,8 @@ public final class Rebalancer {
         pairs.forEach(this::plan);
         even();
         List<MetadataCommand> commands = new ArrayList<>();
-        for (int i = 0; i < terms.size(); i += MetadataCommand.MAX_BATCH) {
-            int end = Math.min(terms.size(), i + MetadataCommand.MAX_BATCH);
-            commands.add(new StartTerms(terms.subList(i, end)));
-        }
-        if (!learners.isEmpty()) {
-            commands.add(new SetLearners(learners));
-        }
+        MetadataCommand.steps(terms).forEach(step -> commands.add(new StartTerms(step)));
+        MetadataCommand.steps(learners).forEach(step -> commands.add(new SetLearners(step)));
         return commands;
     }
 

@@ -51,6 +51,20 @@ class LeaderChoiceTest {
     }
 
     @Test
+    void thousandsOfLeadersAreNamedInSeveralCommands() {
+        rig.stream("many", 3 * MetadataCommand.STEP, 3);
+        List<LostNode> lost = List.of(new LostNode(node(1), 1));
+
+        var commands = LeaderChoice.commands(rig.scene.state, lost, Map.of(), Set.of());
+
+        assertThat(commands)
+                .hasSize(2)
+                .allMatch(command -> command.leaders().size() <= MetadataCommand.STEP);
+        commands.forEach(rig.scene::run);
+        assertThat(rig.partitions()).noneMatch(group -> group.leader().equals(node(1)));
+    }
+
+    @Test
     void theLongestLogLeads() {
         Map<ControlGroupId, LogEnd> two = new TreeMap<>();
         Map<ControlGroupId, LogEnd> three = new TreeMap<>();

@@ -47,13 +47,13 @@ class RequestQueueTest {
 
     @Test
     void aCommandTakesNoMoreThanItMayHold() {
-        for (int group = 1; group <= MetadataCommand.MAX_BATCH + 1; group++) {
+        for (int group = 1; group <= MetadataCommand.STEP + 1; group++) {
             queue.add(term(group, 1, ONE));
         }
         List<MetadataCommand> commands = queue.next();
         assertThat(commands).hasSize(2);
         assertThat(commands.getLast())
-                .isEqualTo(new StartTerms(List.of(term(MetadataCommand.MAX_BATCH + 1, 1, ONE))));
+                .isEqualTo(new StartTerms(List.of(term(MetadataCommand.STEP + 1, 1, ONE))));
     }
 
     @Test
