@@ -55,7 +55,7 @@ final class ManyPartitions {
                         client.admin().apply(ChangeSet.of("many.yaml", streams()));
                         await(() -> client.admin().status().ready());
                     }));
-            // Leaders may still move, and that work neither falls nor belongs to the rest.
+            // Moving leaders keep the processor time high and level, which would pass for rest.
             await(() -> IdleCluster.sample(broker) < BUSY_PERCENT);
             IdleCluster.settle(() -> IdleCluster.sample(broker));
             add(

@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
  * repeated until the broker stops improving.
  *
  * @param first the first load
- * @param steady the last undisturbed load, or the last load if all were disturbed
+ * @param steady the last undisturbed load from the third on, or else the last load
  * @param fresh whether the first load was also the first one of the broker
  */
 record Series(Measurement first, Measurement steady, int loads, boolean fresh) {
@@ -32,9 +32,10 @@ record Series(Measurement first, Measurement steady, int loads, boolean fresh) {
             done.add(next);
         }
         Measurement steady =
-                done.reversed().stream()
+                done.stream()
+                        .skip(FEWEST - 1)
                         .filter(each -> !each.spoiled())
-                        .findFirst()
+                        .reduce((_, later) -> later)
                         .orElse(done.getLast());
         return new Series(done.getFirst(), steady, done.size(), fresh);
     }
