@@ -24,8 +24,8 @@ public sealed interface MetadataCommand {
     int MAX_BATCH = 20_000;
 
     /**
-     * The most entries that a node puts into one command. The controller's leader steps down if one
-     * command takes seconds to apply, and its successor would plan the same changes again.
+     * The entries of one command for a change of many groups. The controller's leader steps down if
+     * one command takes seconds to apply, and its successor would plan the same changes again.
      */
     int STEP = 2_000;
 

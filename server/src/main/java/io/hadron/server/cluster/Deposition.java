@@ -2,8 +2,10 @@ package io.hadron.server.cluster;
 
 import io.hadron.control.node.CommandSender;
 import io.hadron.core.cluster.MetadataCommand.LostNode;
+import io.hadron.core.cluster.MetadataCommand.NewLeader;
 import io.hadron.core.cluster.MetadataCommand.NodesLost;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.leadership.LeaderChoice;
 import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
 import io.hadron.core.model.ControlGroup;
@@ -76,37 +78,51 @@ final class Deposition {
         boolean few = questions.values().stream().allMatch(groups -> groups.size() <= FEW_GROUPS);
         Map<NodeId, Map<ControlGroupId, LogEnd>> logs = watch.withoutFailed(view, found.logs());
         long asked = System.nanoTime();
-        List<NodesLost> commands =
-                LeaderChoice.commands(view, lost, logs, few ? Set.of() : found.inUse());
-        for (NodesLost command : commands) {
-            if (!command.equals(commands.getFirst())
-                    && lost.stream().allMatch(node -> isBack(metadata.get(), node))) {
-                return; // a further command would mark the nodes as down again
-            }
-            long sent = System.nanoTime();
-            var result = sender.submit(command).toCompletableFuture().join();
-            LOG.info(
-                    "declared lost: {}; survey {} ms, {} leaders by a command of {} ms: {}",
-                    lost,
-                    (asked - begun) / 1_000_000,
-                    command.leaders().size(),
-                    (System.nanoTime() - sent) / 1_000_000,
-                    brief(result.toString()));
-            if (commands.size() > 1 && command.equals(commands.getFirst())) {
-                long deadline = asked + TimeUnit.MILLISECONDS.toNanos(IN_USE_MS);
-                boolean _ = Takeover.await(metadata, command.leaders(), deadline);
+        Set<ControlGroupId> inUse = few ? Set.of() : found.inUse();
+        List<NewLeader> busy = List.of();
+        boolean marked = false;
+        for (NodesLost planned : LeaderChoice.commands(view, lost, logs, inUse)) {
+            boolean used =
+                    planned.leaders().stream()
+                            .limit(1)
+                            .anyMatch(first -> LeaderChoice.isInUse(view, first, inUse));
+            if (!used && !busy.isEmpty()) {
+                boolean _ =
+                        Takeover.await(
+                                metadata, busy, asked + TimeUnit.MILLISECONDS.toNanos(IN_USE_MS));
                 Takeover.lull();
             }
+            busy = used ? planned.leaders() : List.of();
+            List<LostNode> away = marked ? stillAway(lost) : lost;
+            if (away.isEmpty()) {
+                return;
+            }
+            marked |= submit(new NodesLost(away, planned.leaders()), asked - begun);
         }
+    }
+
+    /** A command marks its nodes as down, so it must not name a node that is back. */
+    private List<LostNode> stillAway(List<LostNode> lost) {
+        MetadataView now = metadata.get();
+        return lost.stream().filter(node -> !isUp(now, node)).toList();
+    }
+
+    /** Returns whether the command was applied. */
+    private boolean submit(NodesLost command, long surveyNanos) {
+        long sent = System.nanoTime();
+        SubmitResult result = sender.submit(command).toCompletableFuture().join();
+        LOG.info(
+                "declared lost: {}; survey {} ms, {} leaders by a command of {} ms: {}",
+                command.nodes(),
+                surveyNanos / 1_000_000,
+                command.leaders().size(),
+                (System.nanoTime() - sent) / 1_000_000,
+                brief(result.toString()));
+        return result instanceof SubmitResult.Done;
     }
 
     private static String brief(String text) {
         return text.length() <= 200 ? text : text.substring(0, 200) + "...";
-    }
-
-    private static boolean isBack(MetadataView view, LostNode lost) {
-        NodeInfo node = view.node(lost.node());
-        return node != null && node.isUp();
     }
 
     private static boolean isUp(MetadataView view, LostNode lost) {

@@ -112,7 +112,8 @@ final class Handover {
 
     private boolean handOverInSteps(MetadataView view, List<NewLeader> leaders, long deadline)
             throws InterruptedException {
-        int step = Math.clamp(leaders.size() / MOST_STEPS + 1, LEAST_STEP, MetadataCommand.STEP);
+        int step =
+                Math.clamp(leaders.size() / MOST_STEPS + 1, LEAST_STEP, MetadataCommand.MAX_BATCH);
         boolean done = true;
         for (int i = 0; i < leaders.size(); i += step) {
             List<NewLeader> next = leaders.subList(i, Math.min(leaders.size(), i + step));

@@ -113,12 +113,14 @@ final class LeaderWatch {
                 "{} leaders are up, but cannot establish their terms; other nodes take over, or the previous replica sets: {}",
                 changes.size(),
                 brief(due));
-        SubmitResult result =
-                controller
-                        .submit(new MetadataCommand.StartTerms(changes))
-                        .toCompletableFuture()
-                        .join();
-        LOG.debug("replaced leaders: {}", result);
+        for (List<TermChange> step : MetadataCommand.steps(changes)) {
+            SubmitResult result =
+                    controller
+                            .submit(new MetadataCommand.StartTerms(step))
+                            .toCompletableFuture()
+                            .join();
+            LOG.debug("replaced leaders: {}", result);
+        }
     }
 
     private Map<NodeId, List<ControlGroupId>> questions(List<ControlGroup> groups) {

@@ -7,7 +7,7 @@ package io.hadron.server.cluster;
 final class TimeShare {
     private static final long REST_FACTOR = 10;
 
-    /** A check may also be slow because the process was paused. */
+    /** Limits the rest, since a pause of the process also makes a check slow. */
     private static final long LONGEST_REST_MS = 5_000;
 
     private long dueMs = Long.MIN_VALUE;

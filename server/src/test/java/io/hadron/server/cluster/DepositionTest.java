@@ -21,6 +21,7 @@ import io.hadron.server.peer.PeerNetwork;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,19 @@ class DepositionTest {
 
         assertThat(state.node(LOST)).matches(NodeInfo::isUp);
         assertThat(led()).isEqualTo(2_100 - MetadataCommand.STEP);
+    }
+
+    @Test
+    void aFailedCommandDoesNotHoldUpTheNext() throws InterruptedException {
+        AtomicBoolean first = new AtomicBoolean(true);
+        depose(command ->
+                CompletableFuture.completedFuture(
+                        first.getAndSet(false)
+                                ? new SubmitResult.Unknown("no answer")
+                                : apply(command)));
+
+        assertThat(state.node(LOST)).matches(node -> !node.isUp());
+        assertThat(led()).isEqualTo(MetadataCommand.STEP);
     }
 
     private void depose(CommandSender sender) throws InterruptedException {

@@ -77,13 +77,15 @@ public final class LeaderChoice {
         List<NewLeader> busy = new ArrayList<>();
         List<NewLeader> resting = new ArrayList<>();
         for (NewLeader leader : leaders) {
-            GroupPair pair = GroupPair.of(view, leader.group());
-            boolean used =
-                    pair != null
-                            && pair.groups().stream().anyMatch(group -> inUse.contains(group.id()));
-            (used ? busy : resting).add(leader);
+            (isInUse(view, leader, inUse) ? busy : resting).add(leader);
         }
         return Stream.of(busy, resting).filter(part -> !part.isEmpty()).toList();
+    }
+
+    /** Whether clients use the partition of a new leader, or its consumer groups. */
+    public static boolean isInUse(MetadataView view, NewLeader leader, Set<ControlGroupId> inUse) {
+        GroupPair pair = GroupPair.of(view, leader.group());
+        return pair != null && pair.groups().stream().anyMatch(group -> inUse.contains(group.id()));
     }
 
     /** New leaders for all partitions that lost nodes lead, where there is a candidate. */

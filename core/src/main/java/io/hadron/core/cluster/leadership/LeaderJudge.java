@@ -256,7 +256,7 @@ public final class LeaderJudge {
             if (pair == null
                     || known == null
                     || pair.data().term() != group.term()
-                    || changes.size() == MetadataCommand.STEP) {
+                    || changes.size() == MetadataCommand.MAX_BATCH) {
                 continue;
             }
             NodeId rescuer = rescuer(view, pair);
