@@ -157,7 +157,7 @@ public final class LogReader {
      * without the data: a lack of direct buffers must not stop them.
      */
     public ReadResult readFromDisk(long group, long from, long end, int maxBytes) {
-        // A node opens thousands of short logs at its start.
+        // A node opens thousands of short logs at its start: none needs a buffer of full size.
         int room = Math.clamp(store.bounds(group).sizeBytes(), 1, maxBytes);
         return readFromDisk(group, from, end, room, ON_HEAP, false);
     }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class ProducerState {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerState.class);
 
-    /** Most logs have few batches behind their checkpoint, and each read allocates its room. */
+    /** The first buffer is small, since most logs have few batches after their checkpoint. */
     private static final int FIRST_READ_BYTES = 16 << 10;
 
     private static final byte PREFIX = 'p';

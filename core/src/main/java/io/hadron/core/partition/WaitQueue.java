@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitQueue<T> {
 
-    /** Starts empty: each partition has three queues, and most partitions are idle. */
+    /** Unused queues share their arrays: each partition has three, and most partitions are idle. */
     private static final long[] NO_LONGS = {};
 
     private static final @Nullable Object[] NO_TICKETS = {};

@@ -41,9 +41,7 @@ final class LogTable {
         return table;
     }
 
-    /**
-     * RocksDB reads the whole batch at which a seek ends, so the seeks mostly wait for the disk.
-     */
+    /** Uses several threads: each seek waits for the disk, since RocksDB reads its whole batch. */
     private static void findBounds(Engine engine, List<StoredLog> logs) throws RocksDBException {
         List<Future<?>> parts = new ArrayList<>();
         // The close waits for all threads, also after an interrupt: they use the native engine.

@@ -126,7 +126,7 @@ final class Taking {
         return asked;
     }
 
-    /** Counts consecutive messages of one push. They share a look at the clock and a report. */
+    /** Counts consecutive messages of one push. One check and one report serve all of them. */
     private static int runLength(List<GroupDelivery> found, int from) {
         GroupDelivery first = found.get(from);
         int count = 1;
