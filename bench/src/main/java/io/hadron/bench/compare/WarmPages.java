@@ -82,7 +82,7 @@ final class WarmPages implements AutoCloseable {
         }
     }
 
-    /** Whether the machine has dropped the touched pages. No memory is touched after that. */
+    /** Returns true if the machine has dropped the touched pages; {@link #touch} then stops. */
     boolean isLost() {
         return lost;
     }

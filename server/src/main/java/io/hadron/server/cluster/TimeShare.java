@@ -12,7 +12,7 @@ final class TimeShare {
 
     private long dueMs = Long.MIN_VALUE;
 
-    /** Whether the rest after the last check is over. */
+    /** Returns true if the next check may run. */
     boolean isDue(long nowMs) {
         return nowMs >= dueMs;
     }

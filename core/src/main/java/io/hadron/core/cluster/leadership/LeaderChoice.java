@@ -82,7 +82,7 @@ public final class LeaderChoice {
         return Stream.of(busy, resting).filter(part -> !part.isEmpty()).toList();
     }
 
-    /** Whether clients use the partition of a new leader, or its consumer groups. */
+    /** Returns true if clients use the partition of the new leader, or a consumer group on it. */
     public static boolean isInUse(MetadataView view, NewLeader leader, Set<ControlGroupId> inUse) {
         GroupPair pair = GroupPair.of(view, leader.group());
         return pair != null && pair.groups().stream().anyMatch(group -> inUse.contains(group.id()));
