@@ -131,16 +131,21 @@ final class Engine implements AutoCloseable {
      * @return -1 if the database cannot be opened up to the tear
      */
     static long lastWholeChange(StoreFiles files) {
-        return readOnly(files, RocksDB::getLatestSequenceNumber);
+        try {
+            return readOnly(files, RocksDB::getLatestSequenceNumber);
+        } catch (RocksDBException e) {
+            log.warn(
+                    "the database cannot even be opened up to the tear in its write-ahead log: {}",
+                    e.getMessage());
+            return -1;
+        }
     }
 
     /**
      * Finds the number of the oldest file of the write-ahead log with changes that are not in
      * tables. Changes nothing.
-     *
-     * @return -1 if the database cannot be opened
      */
-    static long firstNeededLog(StoreFiles files) {
+    static long firstNeededLog(StoreFiles files) throws RocksDBException {
         return readOnly(files, db -> db.getLongProperty("rocksdb.min-log-number-to-keep"));
     }
 
@@ -148,7 +153,7 @@ final class Engine implements AutoCloseable {
         long ask(RocksDB db) throws RocksDBException;
     }
 
-    private static long readOnly(StoreFiles files, Question question) {
+    private static long readOnly(StoreFiles files, Question question) throws RocksDBException {
         NativeLibrary.load();
         try (NativeScope scope = new NativeScope()) {
             DBOptions options = scope.own(trackingLogs());
@@ -167,11 +172,6 @@ final class Engine implements AutoCloseable {
                                     options, files.database().toString(), described, handles));
             handles.forEach(scope::own);
             return question.ask(db);
-        } catch (RocksDBException e) {
-            log.warn(
-                    "the database cannot even be opened up to the tear in its write-ahead log: {}",
-                    e.getMessage());
-            return -1;
         }
     }
 

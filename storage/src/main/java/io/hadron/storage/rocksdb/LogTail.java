@@ -8,10 +8,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the first tear in the database's write-ahead log. The engine can stop at the first tear,
@@ -57,8 +59,25 @@ final class LogTail {
     /** The expected first change of the next batch in this file; -1 = unknown. */
     private long next = -1;
 
-    /** See {@link #beforeGap()}. */
-    private long beforeGap = -1;
+    /** True if an earlier start has cut the log at a tear, and continued it in a new file. */
+    private boolean resumed;
+
+    /** The files that were read so far. */
+    private final List<Path> read = new ArrayList<>();
+
+    /** The position after the last batch of this file. */
+    private long batchEnd;
+
+    private @Nullable Gap gap;
+
+    /**
+     * Changes that are missing between whole batches. The engine does not notice such a gap.
+     *
+     * @param lastChange the last change before the gap; if unknown, the highest possible one
+     * @param file the file in which the log goes on
+     * @param position the length of that file's part before the gap
+     */
+    record Gap(long lastChange, Path file, long position) {}
 
     private LogTail() {}
 
@@ -106,12 +125,14 @@ final class LogTail {
         return torn;
     }
 
-    /**
-     * The last change before the first changes that are missing between two files; -1 = none are
-     * missing. The engine deletes unneeded files in any order, so their gaps mean nothing.
-     */
-    long beforeGap() {
-        return beforeGap;
+    /** The first gap, or null. */
+    @Nullable Gap gap() {
+        return gap;
+    }
+
+    /** Returns true if the files have a tear that an earlier start has already accepted. */
+    boolean isResumed() {
+        return resumed && !torn;
     }
 
     /** Whether another batch follows after the torn one. */
@@ -138,14 +159,17 @@ final class LogTail {
     private void readFile(Path file) throws IOException {
         ByteBuffer block = ByteBuffer.allocate(BLOCK).order(ByteOrder.LITTLE_ENDIAN);
         next = -1;
+        batchEnd = 0;
+        read.add(file);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             boolean more = true;
             while (more) {
+                long start = channel.position();
                 block.clear();
                 while (more && block.hasRemaining()) {
                     more = channel.read(block) >= 0;
                 }
-                readBlock(block.flip());
+                readBlock(block.flip(), start);
             }
         }
         if (inBatch) {
@@ -160,7 +184,7 @@ final class LogTail {
         shortened = first;
     }
 
-    private void readBlock(ByteBuffer block) {
+    private void readBlock(ByteBuffer block, long start) {
         while (block.remaining() >= HEADER) {
             int at = block.position();
             int length = Short.toUnsignedInt(block.getShort(at + 4));
@@ -182,6 +206,7 @@ final class LogTail {
             }
             readRecord(type, block.slice(at + HEADER, length).order(ByteOrder.LITTLE_ENDIAN));
             block.position(at + HEADER + length);
+            batchEnd = inBatch ? batchEnd : start + block.position();
         }
     }
 
@@ -239,19 +264,31 @@ final class LogTail {
     }
 
     private void begin(long first, int count) {
-        if (torn && first <= whole + 1) {
+        // Only a recovery writes an empty batch.
+        if (torn && (count == 0 || first <= whole + 1)) {
             // The engine removed the torn part at an earlier start, and continued in a new file.
             torn = false;
             continued = false;
+            resumed = true;
         }
-        if (next < 0 && beforeGap < 0 && whole >= 0 && first > whole + 1) {
-            beforeGap = whole;
+        if (gap == null && !torn && count > 0) {
+            findGapBefore(first);
         }
         tearIf(next >= 0 && first > next);
         next = first + count;
         continued |= torn;
         inBatch = true;
         open = Math.max(first + count - 1, 0);
+    }
+
+    private void findGapBefore(long first) {
+        if (whole >= 0 && first > whole + 1) {
+            gap = new Gap(whole, read.getLast(), batchEnd);
+        } else if (whole < 0 && read.size() > 1 && first > 1) {
+            // The engine begins a new file only after a write, so the empty file before this one
+            // has lost changes.
+            gap = new Gap(first - 2, read.getLast(), 0);
+        }
     }
 
     private void end() {

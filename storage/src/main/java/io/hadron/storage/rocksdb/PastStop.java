@@ -51,32 +51,17 @@ record PastStop(How how, SyncMode mode, Witness.Testimony before, boolean vague)
         return new PastStop(how, known.sync(), before, false);
     }
 
-    /**
-     * Whether the database may be opened without the part of the write-ahead log after its tear.
-     * This is allowed if that part was not synced. The witness knows all syncs but those of the
-     * last second. If each commit is synced, a batch after the torn one proves that the torn one
-     * was synced.
-     *
-     * @param whole the last change before the tear, in the log or in tables
-     */
-    boolean mayCut(LogTail tail, long whole) {
-        if (how == How.CLEAN || !tail.isTorn() || whole < before.synced()) {
-            return false;
-        }
-        return mode != SyncMode.ALWAYS || !before.ordered() || !tail.isContinued();
+    /** Returns true if each commit was synced before the next one was written. */
+    boolean syncedEachCommit() {
+        return mode == SyncMode.ALWAYS && before.ordered();
     }
 
     /**
-     * Returns true if synced changes are missing in the middle of the write-ahead log. The engine
-     * skips zeros between two batches without an error.
+     * Returns true if the next change was synced. Call it only if a later batch exists. The witness
+     * lacks the syncs of the last second.
      */
-    boolean hasHole(LogTail tail) {
-        if (how == How.CLEAN) {
-            return false;
-        }
-        boolean allSynced = mode == SyncMode.ALWAYS && before.ordered();
-        return (tail.isContinued() && (allSynced || tail.whole() < before.synced()))
-                || (tail.beforeGap() >= 0 && (allSynced || tail.beforeGap() < before.synced()));
+    boolean isSyncedAfter(long change) {
+        return syncedEachCommit() || change < before.synced();
     }
 
     /**

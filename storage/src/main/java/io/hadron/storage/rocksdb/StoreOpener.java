@@ -9,7 +9,6 @@ import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StoreIdentity;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
-import io.hadron.storage.SyncMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -154,28 +153,24 @@ final class StoreOpener {
                     "the witness file is missing, unreadable or another store's");
         }
         PastStop stop = PastStop.of(files, known, bootId, testimony);
-        LogTail tail = LogTail.read(files.database());
-        boolean cut = mayCut(stop, tail);
-        if (!cut && hasHole(stop, tail)) {
+        LogCheck check = LogCheck.of(files, stop);
+        if (check == null) {
             return new StoreOpening.Damaged(
                     "the database does not open: changes are missing or damaged in the middle of its write-ahead log");
         }
-        boolean killed =
-                tail.isShortened() || (known.sync() == SyncMode.ALWAYS && tail.endsInZeros());
-        boolean lost = cut && !killed;
-        if (lost) {
+        if (check.machineDied()) {
             // Opening removes the tear, which is the proof of the crash. If this start also
             // crashes, the changed boot id still shows that the machine went down.
             new IdentityFile(known.format(), known.identity(), BEFORE_THE_CUT, known.sync())
                     .write(files.identity());
         }
+        check.endAtGap();
         makeRoomForRecovery();
-        Engine engine =
-                Engine.open(files, config, payloads, cut ? Engine.Past.TORN : Engine.Past.WHOLE);
+        Engine engine = Engine.open(files, config, payloads, check.past());
         RocksStore store = null;
         try {
             long recovered = engine.db().getLatestSequenceNumber();
-            stop = stop.seenFrom(recovered, lost);
+            stop = stop.seenFrom(recovered, check.machineDied());
             refused = stop.missing(recovered);
             if (refused != null) {
                 return refused;
@@ -226,31 +221,6 @@ final class StoreOpener {
                 "the witness file is missing or unreadable; the mark of the clean stop replaces it");
         long change = Long.parseLong(last);
         return new Witness.Testimony(storeId, change, change, 0, true);
-    }
-
-    /** Checks for a hole in the files of the write-ahead log that the database still needs. */
-    private boolean hasHole(PastStop stop, LogTail all) throws IOException {
-        return stop.hasHole(all)
-                && stop.hasHole(LogTail.read(files.database(), Engine.firstNeededLog(files)));
-    }
-
-    /** Whether the write-ahead log is torn in its unsynced part only. */
-    private boolean mayCut(PastStop stop, LogTail tail) throws IOException {
-        if (!tail.isTorn()) {
-            return false;
-        }
-        // Changes before the tear may be in tables already, and their part of the log deleted.
-        long whole =
-                tail.whole() >= stop.before().synced()
-                        ? tail.whole()
-                        : Engine.lastWholeChange(files);
-        boolean may = stop.mayCut(tail, whole);
-        if (may) {
-            log.warn(
-                    "the write-ahead log is torn after change {}, in its unsynced part: it ends there now",
-                    whole);
-        }
-        return may;
     }
 
     /**

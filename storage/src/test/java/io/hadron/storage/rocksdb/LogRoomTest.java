@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The write-ahead log with zeros after its end. */
+/** The write-ahead log with zeros after its end, and with gaps. */
 class LogRoomTest {
     private static final int BATCHES = LogRoom.SURPLUS + 40;
     private static final int PAYLOAD = 5_000;
@@ -117,9 +117,11 @@ class LogRoomTest {
     }
 
     /** The engine skips zeros from the start of a batch to a block that begins with another one. */
-    @Test
-    void zerosBetweenTwoWholeBatchesAreDamage() throws Exception {
-        Fixture fixture = fixture(SyncMode.ALWAYS);
+    @ParameterizedTest
+    @CsvSource({"ALWAYS, false", "OS, true", "OS, false"})
+    void zerosBetweenTwoWholeBatchesAreDamageIfTheyWereSynced(SyncMode mode, boolean witnessed)
+            throws Exception {
+        Fixture fixture = fixture(mode);
         Fixture killed;
         try (RocksStore store = fixture.create()) {
             int start = 0;
@@ -128,18 +130,29 @@ class LogRoomTest {
                 start = batchStarts(Files.readAllBytes(fixture.liveLog())).getLast();
             }
             killed = fixture.killedCopy(dir.resolve("killed"));
+            witness(killed, store, witnessed ? store.engine().db().getLatestSequenceNumber() : 1);
         }
         byte[] log = Files.readAllBytes(killed.liveLog());
         List<Integer> starts = batchStarts(log);
         Arrays.fill(log, starts.get(starts.size() - 3), starts.getLast(), (byte) 0);
         Files.write(killed.liveLog(), log);
 
-        assertThat(killed.reopen()).isInstanceOf(StoreOpening.Damaged.class);
+        if (mode == SyncMode.ALWAYS || witnessed) {
+            assertThat(killed.reopen()).isInstanceOf(StoreOpening.Damaged.class);
+        } else {
+            opens(killed, StoreOpening.MachineCrash.class, starts.size() - 3);
+        }
     }
 
-    @Test
-    void zerosInPlaceOfTheLastBatchesOfAnOlderFileAreDamage() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void zerosInPlaceOfTheLastBatchesOfAnOlderFileAreDamage(boolean lastBatchIsTorn)
+            throws Exception {
         Fixture killed = killedWithTwoFiles();
+        if (lastBatchIsTorn) {
+            byte[] newer = Files.readAllBytes(killed.liveLog());
+            Files.write(killed.liveLog(), Arrays.copyOf(newer, written(newer) - 100));
+        }
         Path older = killed.database(".log").getFirst();
         byte[] log = Files.readAllBytes(older);
         Arrays.fill(log, batchStarts(log).getLast(), log.length, (byte) 0);
@@ -147,6 +160,52 @@ class LogRoomTest {
 
         assertThat(killed.reopen()).isInstanceOf(StoreOpening.Damaged.class);
         assertThat(Files.readAllBytes(older)).isEqualTo(log);
+    }
+
+    /** Without syncs, a power cut may keep a newer file and lose the end of an older one. */
+    @ParameterizedTest
+    @CsvSource({"3, 0", "3, 100", "0, 0", "0, 100"})
+    void anUnsyncedLogEndsAtAGapBetweenTwoFiles(int batches, int bytesOfTheNext) throws Exception {
+        Fixture killed = killedBeforeAFlushHasSynced();
+        Path older = killed.database(".log").getFirst();
+        byte[] log = Files.readAllBytes(older);
+        Files.write(older, Arrays.copyOf(log, batchStarts(log).get(batches) + bytesOfTheNext));
+
+        opens(killed, StoreOpening.MachineCrash.class, batches);
+        opens(killed, StoreOpening.Clean.class, batches);
+    }
+
+    /** A recovery begins its new file before it gives up the torn one. */
+    @Test
+    void aKillDuringTheRecoveryFromATearIsNoDamage() throws Exception {
+        Fixture killed = killedBeforeTheWitnessKnew();
+        byte[] log = Files.readAllBytes(killed.liveLog());
+        Arrays.fill(log, written(log) - 100, written(log), (byte) 0);
+        Files.write(killed.liveLog(), log);
+        Fixture recovered = killed.killedCopy(dir.resolve("recovered"));
+        try (Store _ = Fixture.store(recovered.reopen())) {
+            copyLiveLog(recovered, killed);
+        }
+
+        opens(killed, StoreOpening.ProcessCrash.class, BATCHES - 1);
+    }
+
+    private static void copyLiveLog(Fixture from, Fixture to) throws IOException {
+        Files.copy(from.liveLog(), to.liveLog().resolveSibling(from.liveLog().getFileName()));
+    }
+
+    /** Puts the newer file of the log into a copy from the time before that file began. */
+    private Fixture killedBeforeAFlushHasSynced() throws Exception {
+        Fixture fixture = fixture(SyncMode.OS);
+        try (RocksStore store = fixture.create()) {
+            fixture.append(store, 1, 5, PAYLOAD);
+            Fixture killed = fixture.killedCopy(dir.resolve("killed"));
+            witness(killed, store, 0);
+            store.engine().flushMemtables();
+            fixture.append(store, 1, 5, PAYLOAD);
+            copyLiveLog(fixture, killed);
+            return killed;
+        }
     }
 
     /** A kill may come while the engine deletes old files, the newer ones first. */
@@ -168,7 +227,7 @@ class LogRoomTest {
             }
             Files.write(killed.liveLog().resolveSibling(first.getFileName()), content);
         }
-        assertThat(LogTail.read(killed.liveLog().getParent()).beforeGap()).isPositive();
+        assertThat(LogTail.read(killed.liveLog().getParent()).gap()).isNotNull();
 
         opens(killed, StoreOpening.ProcessCrash.class, 15);
     }
@@ -212,14 +271,19 @@ class LogRoomTest {
         try (RocksStore store = fixture.create()) {
             fixture.append(store, 1, BATCHES, PAYLOAD);
             killed = fixture.killedCopy(dir.resolve("killed"));
-            Path witness = killed.config.dir().resolve("witness");
-            Files.delete(witness);
-            try (Witness late = Witness.open(witness, store.identity().storeId(), 0)) {
-                late.write(1, 1);
-            }
+            witness(killed, store, 1);
         }
         assertThat(Files.size(killed.liveLog()) % LogTail.BLOCK).as("has zeros").isZero();
         return killed;
+    }
+
+    /** Replaces the witness of a copy by one that knows a change as written and synced. */
+    private static void witness(Fixture copy, Store store, long change) throws IOException {
+        Path file = copy.config.dir().resolve("witness");
+        Files.delete(file);
+        try (Witness witness = Witness.open(file, store.identity().storeId(), 0)) {
+            witness.write(change, change);
+        }
     }
 
     /** Counts the commits after which the file of the log has another size. */
