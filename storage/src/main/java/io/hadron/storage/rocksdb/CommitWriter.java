@@ -293,7 +293,7 @@ final class CommitWriter {
     private void publish() throws RocksDBException {
         for (StoredLog log : assembler.touched()) {
             if (log.lowMoved) {
-                findLowPosition(log);
+                log.findLowPosition(engine);
             }
             log.publish();
             reclaimer.changed(log);
@@ -303,21 +303,6 @@ final class CommitWriter {
                 logs.remove(log.group);
                 reclaimer.dropped(log);
             }
-        }
-    }
-
-    private void findLowPosition(StoredLog log) throws RocksDBException {
-        log.lowMoved = false;
-        if (log.lowMark == log.end) {
-            log.lowPosition = log.endPosition;
-            return;
-        }
-        try (LogCursor cursor = LogCursor.ofPositions(engine, log.group, log.lowMark, log.end)) {
-            if (!cursor.seek(log.lowMark)) {
-                throw new RocksDBException(
-                        "the batch at the low mark of control group " + log.group + " is missing");
-            }
-            log.lowPosition = cursor.position() - cursor.readHead();
         }
     }
 

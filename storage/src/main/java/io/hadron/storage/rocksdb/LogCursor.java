@@ -21,6 +21,12 @@ final class LogCursor implements AutoCloseable {
         void go(RocksIterator it);
     }
 
+    private enum Reads {
+        BATCHES,
+        POSITIONS,
+        KEYS
+    }
+
     private final NativeScope scope = new NativeScope();
     private final Engine engine;
     private final long group;
@@ -33,7 +39,7 @@ final class LogCursor implements AutoCloseable {
     private final ByteBuffer valueView = ByteBuffer.wrap(value);
     private final ByteBuffer pointedHead =
             ByteBuffer.wrap(value, PayloadPointer.HEAD_AT, PayloadPointer.HEAD_BYTES).slice();
-    private final boolean onlyPositions;
+    private final Reads reads;
     private final Slice lowerBound;
     private final Slice upperBound;
     private final RocksIterator checked;
@@ -47,7 +53,7 @@ final class LogCursor implements AutoCloseable {
 
     /** A cursor for the batches whose last offset is in [{@code from}, {@code before}). */
     LogCursor(Engine engine, long group, long from, long before) {
-        this(engine, group, from, before, false);
+        this(engine, group, from, before, Reads.BATCHES);
     }
 
     /**
@@ -56,13 +62,18 @@ final class LogCursor implements AutoCloseable {
      * {@link #head()} is not if {@link #isDamaged()}.
      */
     static LogCursor ofPositions(Engine engine, long group, long from, long before) {
-        return new LogCursor(engine, group, from, before, true);
+        return new LogCursor(engine, group, from, before, Reads.POSITIONS);
     }
 
-    private LogCursor(Engine engine, long group, long from, long before, boolean onlyPositions) {
+    /** Like {@link #ofPositions}, but without access to batches. See {@link KeysOnly}. */
+    static LogCursor ofKeys(Engine engine, long group, long from, long before) {
+        return new LogCursor(engine, group, from, before, Reads.KEYS);
+    }
+
+    private LogCursor(Engine engine, long group, long from, long before, Reads reads) {
         this.engine = engine;
         this.group = group;
-        this.onlyPositions = onlyPositions;
+        this.reads = reads;
         lowerBound = scope.own(new Slice(Keys.logSeek(group, from)));
         upperBound = scope.own(new Slice(Keys.logSeek(group, before)));
         checked = iterator(true);
@@ -78,6 +89,9 @@ final class LogCursor implements AutoCloseable {
                         // ones may enter it
                         .setIterateLowerBound(lowerBound)
                         .setIterateUpperBound(upperBound);
+        if (reads == Reads.KEYS) {
+            KeysOnly.set(options);
+        }
         return scope.own(engine.db().newIterator(engine.log(), options));
     }
 
@@ -121,7 +135,7 @@ final class LogCursor implements AutoCloseable {
                 it.status();
                 return false;
             } catch (RocksDBException e) {
-                if (!onlyPositions || isDamaged() || !isDamagedBatch(e)) {
+                if (reads == Reads.BATCHES || isDamaged() || !isDamagedBatch(e)) {
                     throw e;
                 }
             }
@@ -212,6 +226,9 @@ final class LogCursor implements AutoCloseable {
      * @return the size of the batch
      */
     int readHead() {
+        if (reads == Reads.KEYS) {
+            throw new IllegalStateException("this cursor has only keys");
+        }
         int size = it.value(value);
         pointed = PayloadPointer.is(size, value[0]);
         return pointed ? PayloadPointer.read(valueView, 0).size() : size;

@@ -41,7 +41,7 @@ final class LogTable {
         return table;
     }
 
-    /** Uses several threads: each seek waits for the disk, since RocksDB reads its whole batch. */
+    /** Uses several threads, because seeks wait for the disk. */
     private static void findBounds(Engine engine, List<StoredLog> logs) throws RocksDBException {
         List<Future<?>> parts = new ArrayList<>();
         // The close waits for all threads, also after an interrupt: they use the native engine.
@@ -80,15 +80,14 @@ final class LogTable {
     private static void findBounds(Engine engine, StoredLog log) throws RocksDBException {
         long group = log.group;
         long lowMark = log.lowMark;
-        try (LogCursor cursor = LogCursor.ofPositions(engine, group, lowMark, Long.MAX_VALUE)) {
+        try (LogCursor cursor = LogCursor.ofKeys(engine, group, lowMark, Long.MAX_VALUE)) {
             if (cursor.seekToLast()) {
                 log.end = cursor.lastOffset() + 1;
                 log.endPosition = cursor.position();
                 log.maxTimestampMs = cursor.maxTimestampSoFarMs();
-                cursor.seek(lowMark);
-                log.lowPosition = cursor.position() - cursor.readHead();
             }
         }
+        log.findLowPosition(engine);
         log.deletedPosition = log.lowPosition - undeleted(engine, group, lowMark);
         log.publish();
     }

@@ -1,6 +1,7 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.LogBounds;
+import org.rocksdb.RocksDBException;
 
 /**
  * The bounds of a log. The writer thread changes the fields. Other threads see the bounds that it
@@ -75,6 +76,22 @@ final class StoredLog {
         lowMark = offset;
         end = offset;
         lowPosition = endPosition;
+    }
+
+    /** Finds {@link #lowPosition} in the database. */
+    void findLowPosition(Engine engine) throws RocksDBException {
+        lowMoved = false;
+        if (lowMark == end) {
+            lowPosition = endPosition;
+            return;
+        }
+        try (LogCursor cursor = LogCursor.ofPositions(engine, group, lowMark, end)) {
+            if (!cursor.seek(lowMark)) {
+                throw new RocksDBException(
+                        "the batch at the low mark of control group " + group + " is missing");
+            }
+            lowPosition = cursor.position() - cursor.readHead();
+        }
     }
 
     /** Saves the fields for {@link #restore}. Returns true for the first call in a write. */

@@ -20,6 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -183,6 +185,23 @@ class DamageTest {
             List<ReadOutcome> problems = Fixture.problems(store, 1);
             assertThat(problems).hasSize(1);
             assertThat(problems.getFirst()).isInstanceOf(ReadOutcome.Corrupt.class);
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aCursorOfKeysDoesNotReadTheBatch() throws Exception {
+        try (RocksStore store = fixture.create()) {
+            fixture.append(store, 1, 1, 5000);
+        }
+        Fixture.flip(fixture.database(".blob").getFirst(), 0.5);
+        try (RocksStore store = Fixture.store(fixture.reopen());
+                LogCursor keys = LogCursor.ofKeys(store.engine(), 1, 0, 1);
+                LogCursor positions = LogCursor.ofPositions(store.engine(), 1, 0, 1)) {
+            assertThat(keys.seekToLast() && positions.seekToLast()).isTrue();
+            assertThat(keys.key()).isEqualTo(positions.key());
+            assertThat(positions.isDamaged()).isTrue();
+            assertThat(keys.isDamaged()).isFalse();
         }
     }
 
