@@ -114,6 +114,15 @@ public abstract class Shard implements Executor {
         return done;
     }
 
+    /** Removes cancelled timers from the front, so that the shard does not wake for them. */
+    protected final void skipCancelledTimers() {
+        @Nullable ShardTimer first;
+        while ((first = timers.peek()) != null && first.isCancelled()) {
+            timers.poll();
+            cancelledTimers = Math.max(0, cancelledTimers - 1);
+        }
+    }
+
     /** The timer that is due next, or null. */
     protected final @Nullable ShardTimer nextTimer() {
         return timers.peek();

@@ -144,6 +144,7 @@ public final class ShardThread extends Shard implements AutoCloseable {
 
     /** Rests until a task or a timer is due. Meanwhile other threads may run short tasks. */
     private void rest() {
+        skipCancelledTimers();
         ShardTimer first = nextTimer();
         awaited = first;
         parked = true;

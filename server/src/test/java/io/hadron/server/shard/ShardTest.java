@@ -90,6 +90,22 @@ class ShardTest {
     }
 
     @Test
+    void cancelledTimersDoNotWakeTheShard() throws Exception {
+        int cancelled = 100;
+        CompletableFuture<Long> actions = new CompletableFuture<>();
+
+        shard.execute(() -> {
+            for (int ms = 1; ms <= cancelled; ms++) {
+                shard.schedule(1_000 + ms, () -> {}).cancel();
+            }
+            long before = shard.progress();
+            shard.schedule(1_001 + cancelled, () -> actions.complete(shard.progress() - before));
+        });
+
+        assertThat(actions.get(20, TimeUnit.SECONDS)).isLessThan(cancelled);
+    }
+
+    @Test
     void aTimerSetDuringSuchATurnIsNotOverslept() throws Exception {
         shard.execute(() -> shard.schedule(3_600_000, () -> {}));
         awaitRest();
