@@ -25,9 +25,12 @@ import org.jspecify.annotations.Nullable;
 final class NodeLinks {
     /**
      * An address that failed is not tried again for this long, since many callers may ask for the
-     * same node.
+     * same node. The time doubles with each further failure.
      */
     private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
+
+    /** A node that is back is found at most this much later. */
+    private static final long LONGEST_MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(90);
 
     /** A node that could not serve a call is not preferred for this long. */
     private static final long SHUN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -41,7 +44,7 @@ final class NodeLinks {
     private static final Comparator<NodeAddress> BY_NAME =
             Comparator.comparing(NodeAddress::toString);
 
-    private record Failed(HadronException why, long atNanos) {}
+    private record Failed(HadronException why, long atNanos, long memoryNanos) {}
 
     private final EventLoop loop;
     private final Connector connector;
@@ -246,7 +249,7 @@ final class NodeLinks {
             return running;
         }
         Failed before = failed.get(address);
-        if (before != null && System.nanoTime() - before.atNanos < MEMORY_NANOS) {
+        if (before != null && System.nanoTime() - before.atNanos < before.memoryNanos) {
             return CompletableFuture.failedFuture(before.why);
         }
         CompletableFuture<Connection> result =
@@ -265,7 +268,12 @@ final class NodeLinks {
         if (error == null) {
             failed.remove(address);
         } else {
-            failed.put(address, new Failed(Calls.errorOf(error), System.nanoTime()));
+            Failed before = failed.get(address);
+            long memory =
+                    before == null
+                            ? MEMORY_NANOS
+                            : Math.min(2 * before.memoryNanos, LONGEST_MEMORY_NANOS);
+            failed.put(address, new Failed(Calls.errorOf(error), System.nanoTime(), memory));
         }
     }
 
