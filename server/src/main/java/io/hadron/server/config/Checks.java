@@ -1,9 +1,12 @@
 package io.hadron.server.config;
 
 import java.time.Duration;
+import java.util.regex.Pattern;
 
 /** Range checks of config values. Messages name the setting as in the file. */
 final class Checks {
+    private static final Pattern HOST = Pattern.compile("[-_.:%a-zA-Z0-9\\[\\]]{1,253}");
+
     private Checks() {}
 
     static void that(boolean condition, String message) {
@@ -43,8 +46,6 @@ final class Checks {
     }
 
     static void host(String name, String host) {
-        that(
-                host.matches("[-_.:%a-zA-Z0-9\\[\\]]{1,253}"),
-                name + " must be a host name or an address");
+        that(HOST.matcher(host).matches(), name + " must be a host name or an address");
     }
 }

@@ -2,9 +2,12 @@ package io.hadron.server.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** An address as people write it: {@code host:port}, {@code [v6]:port}. */
 public record HostPort(String host, int port) {
+    private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
+
     public HostPort {
         host = bare(host);
         Checks.host("the host of an address", host);
@@ -18,9 +21,10 @@ public record HostPort(String host, int port) {
      */
     public static HostPort parse(String setting, String text) {
         int colon = text.lastIndexOf(':');
-        Checks.that(
-                colon > 0 && text.substring(colon + 1).matches("[0-9]{1,5}"),
-                setting + " must be host:port, not \"" + Quoted.of(text) + "\"");
+        if (colon < 1 || !PORT.matcher(text.substring(colon + 1)).matches()) {
+            throw new IllegalArgumentException(
+                    setting + " must be host:port, not \"" + Quoted.of(text) + "\"");
+        }
         return new HostPort(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
     }
 
