@@ -27,6 +27,7 @@ import io.hadron.proto.wire.WatchRequest;
 import io.hadron.server.node.StartedNodes;
 import io.hadron.server.session.Request;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,10 +53,26 @@ class MetadataWatchesTest {
         readsUntilChange = 0;
         watches.changed();
 
-        assertThat(first.pushes)
-                .flatExtracting(push -> ((MetadataResponse) push).getStreams(0).getPartitionsList())
-                .extracting(PartitionInfo::getIndex)
-                .containsExactly(1);
+        assertThat(pushedPartitions(first)).containsExactly(1);
+    }
+
+    /** No watch exists yet when the change is announced, so the announcement is ignored. */
+    @Test
+    void theFirstWatcherLearnsOfAChangeWhileItBegins() throws Exception {
+        FakeSession first = new FakeSession();
+        readsUntilChange = 2;
+
+        watches.watch(new Watch(first), new Channels());
+
+        assertThat(pushedPartitions(first)).containsExactly(1);
+    }
+
+    private static List<Integer> pushedPartitions(FakeSession session) {
+        return session.pushes.stream()
+                .flatMap(push ->
+                        ((MetadataResponse) push).getStreams(0).getPartitionsList().stream())
+                .map(PartitionInfo::getIndex)
+                .toList();
     }
 
     private MetadataView read() {
