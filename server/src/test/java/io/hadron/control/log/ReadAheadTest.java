@@ -96,14 +96,8 @@ class ReadAheadTest {
         ReplicaLog log =
                 CompletableFuture.supplyAsync(
                                 () ->
-                                        new ReplicaLog(
-                                                GROUP,
-                                                true,
-                                                0,
-                                                StoredState.onDisk(shard.store(), GROUP),
-                                                shard,
-                                                services,
-                                                new QuietListener()),
+                                        TestHost.open(
+                                                GROUP, true, shard, services, new QuietListener()),
                                 shard)
                         .join();
         ReplicaSet alone = ReplicaSet.of(SELF);

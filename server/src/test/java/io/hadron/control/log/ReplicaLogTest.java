@@ -180,16 +180,7 @@ class ReplicaLogTest {
                         shard::execute,
                         new ArrivalRoom(1 << 20));
         return CompletableFuture.supplyAsync(
-                        () ->
-                                new ReplicaLog(
-                                        GROUP,
-                                        false,
-                                        0,
-                                        StoredState.onDisk(shard.store(), GROUP),
-                                        shard,
-                                        services,
-                                        listener),
-                        shard)
+                        () -> TestHost.open(GROUP, false, shard, services, listener), shard)
                 .join();
     }
 

@@ -89,16 +89,7 @@ class StateArrivalTest {
                         new Wire(),
                         shard::execute,
                         new ArrivalRoom(1 << 20));
-        on(() ->
-                log =
-                        new ReplicaLog(
-                                GROUP,
-                                false,
-                                0,
-                                StoredState.onDisk(shard.store(), GROUP),
-                                shard,
-                                services,
-                                listener));
+        on(() -> log = TestHost.open(GROUP, false, shard, services, listener));
         on(() -> log.designated(new Designated(4, LEADER, ALL, 3, ALL, ReplicaSet.NONE)));
         on(() -> log.received(LEADER, new PeerMessage.FenceRequest(4, 1), Beside.Records.NONE));
         until(() -> sent.stream().anyMatch(PeerMessage.Report.class::isInstance));

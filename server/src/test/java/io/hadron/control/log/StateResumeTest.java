@@ -88,16 +88,7 @@ class StateResumeTest {
                             installed.add(state);
                         }
                     };
-            on(() ->
-                    log =
-                            new ReplicaLog(
-                                    GROUP,
-                                    false,
-                                    0,
-                                    StoredState.onDisk(shard.store(), GROUP),
-                                    shard,
-                                    services,
-                                    listener));
+            on(() -> log = TestHost.open(GROUP, false, shard, services, listener));
         }
 
         ReplicaLog log() {

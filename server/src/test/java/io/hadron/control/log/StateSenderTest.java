@@ -155,14 +155,8 @@ class StateSenderTest {
         ReplicaLog opened =
                 CompletableFuture.supplyAsync(
                                 () ->
-                                        new ReplicaLog(
-                                                GROUP,
-                                                false,
-                                                0,
-                                                StoredState.onDisk(shard.store(), GROUP),
-                                                shard,
-                                                services,
-                                                new QuietListener()),
+                                        TestHost.open(
+                                                GROUP, false, shard, services, new QuietListener()),
                                 shard)
                         .join();
         log = opened;

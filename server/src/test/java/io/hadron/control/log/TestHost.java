@@ -1,5 +1,6 @@
 package io.hadron.control.log;
 
+import io.hadron.control.shard.Shard;
 import io.hadron.core.model.NodeId;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
@@ -15,5 +16,18 @@ public final class TestHost {
                 InstantSource.system(),
                 () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE),
                 LogSizes.ofHeap(Runtime.getRuntime().maxMemory()));
+    }
+
+    /** Opens a log from the shard's store. Only during a turn of the shard. */
+    static ReplicaLog open(
+            long group, boolean cached, Shard shard, LogServices services, LogListener listener) {
+        return new ReplicaLog(
+                group,
+                cached,
+                0,
+                StoredState.onDisk(shard.store(), group),
+                shard,
+                services,
+                listener);
     }
 }
