@@ -73,6 +73,8 @@ public final class DemoCommand extends CliCommand {
                         input == null
                                 ? DemoInput.flights(home)
                                 : session.env().path(input.toString()));
+        // Otherwise the first collection copies the whole input while latencies are measured.
+        System.gc();
         int perSecond =
                 rate != null ? rate : Math.max(RATE, lines.lines().size() / SHORTEST_SECONDS);
         Path data =

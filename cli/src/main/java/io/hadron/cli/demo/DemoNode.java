@@ -30,6 +30,12 @@ public final class DemoNode implements AutoCloseable {
             Pattern.compile("ready hadron://[^ :]+:([0-9]+) http://[^ :]+:([0-9]+).*");
     private static final Pattern CLUSTER_READY = Pattern.compile("ready (hadron://[^ ]+) nodes=.*");
 
+    /**
+     * The nodes end before the second compiler pays off, and profiling for it slows them down. The
+     * code cache is then small, and its default threshold would cause garbage collections.
+     */
+    private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:SweeperThreshold=75";
+
     private final Path data;
     private final int nodes;
     private String clusterUrl = "";
@@ -101,6 +107,7 @@ public final class DemoNode implements AutoCloseable {
                                 && !name.equals("HADRON_JAVA_HOME")
                                 && !name.equals("HADRON_NO_AOT"));
         builder.environment().put("HADRON_NO_BUILD", "1");
+        builder.environment().put("HADRON_JVM_OPTS", SHORT_LIVED);
         builder.redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()));
         Process started = builder.start();
         process = started;
