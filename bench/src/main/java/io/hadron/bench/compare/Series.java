@@ -14,21 +14,28 @@ import java.util.function.ToDoubleFunction;
  * @param fresh whether the first load was also the first one of the broker
  */
 record Series(Measurement first, Measurement steady, int loads, boolean fresh) {
-    /** With only two loads, one slow load would end the series of a broker that still improves. */
-    static final int FEWEST = 3;
+    /** A single slow load would end the series of a broker that still improves. */
+    private static final int WITHOUT_GAIN = 2;
 
+    static final int FEWEST = 1 + WITHOUT_GAIN;
     static final int MOST = 6;
     private static final double IMPROVEMENT = 1.05;
 
-    /** Runs loads until one is no improvement over all earlier ones, or the limit is reached. */
+    /**
+     * Runs loads until two in a row are no improvement over the earlier ones, or the limit is
+     * reached.
+     */
     static Series run(Metric metric, int most, boolean fresh, Supplier<Measurement> load) {
         List<Measurement> done = new ArrayList<>();
 
-        boolean improved = true;
-        while (done.size() < most && (improved || done.size() < FEWEST)) {
+        int withoutGain = 0;
+        while (done.size() < most && withoutGain < WITHOUT_GAIN) {
             Measurement next = load.get();
             // A disturbed load does not show that the broker has stopped improving.
-            improved = next.spoiled() || improves(metric, next, done);
+            withoutGain =
+                    next.spoiled() || done.isEmpty() || improves(metric, next, done)
+                            ? 0
+                            : withoutGain + 1;
             done.add(next);
         }
         Measurement steady =

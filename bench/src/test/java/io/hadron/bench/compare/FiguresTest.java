@@ -181,15 +181,16 @@ class FiguresTest {
 
     @Test
     void loadsAreRepeatedUntilTheBrokerStopsImproving() {
-        assertThat(series(42, 70, 100, 103, 500).steady().result().mibPerSecond()).isEqualTo(103);
-        assertThat(series(42, 41, 70, 100, 90, 500).loads()).as("one slow load").isEqualTo(5);
+        assertThat(series(42, 70, 100, 103, 102, 500).steady().result().mibPerSecond())
+                .isEqualTo(102);
+        assertThat(series(28, 31, 41, 39, 80, 100).loads()).as("one slow load").isEqualTo(6);
         assertThat(series(100, 100, 100, 500).loads()).isEqualTo(3);
         assertThat(series(1, 2, 4, 8, 16, 32, 64).loads()).isEqualTo(6);
     }
 
     @Test
     void loadsAtAFixedRateAreRepeatedUntilTheCpuTimeStopsFalling() {
-        var cpu = List.of(9.0, 6.0, 4.0, 3.0, 3.1).iterator();
+        var cpu = List.of(9.0, 6.0, 3.0, 3.1, 3.0).iterator();
         Series series =
                 Series.run(
                         Metric.P99_MS,
@@ -201,7 +202,7 @@ class FiguresTest {
 
     @Test
     void loadsAtAFixedRateAreRepeatedWhileTheLatencyFalls() {
-        var p50 = List.of(7.0, 6.0, 5.0, 4.9).iterator();
+        var p50 = List.of(7.0, 5.0, 4.9, 4.9).iterator();
         Series series =
                 Series.run(
                         Metric.P50_MS,
