@@ -57,6 +57,9 @@ public final class Session implements AutoCloseable {
         if (found == null) {
             found = Target.resolve(options, env);
             target = found;
+            if (found.notice() != null) {
+                say(found.notice());
+            }
         }
         return found;
     }

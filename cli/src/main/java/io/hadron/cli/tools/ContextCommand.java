@@ -114,6 +114,12 @@ public final class ContextCommand {
                 contexts.use(name);
             }
             contexts.save();
+            if (token == null && old.token() != null && url != null && !url.equals(old.url())) {
+                session.say(
+                        "Its token is kept, and goes to "
+                                + url
+                                + " from now on; --token sets another.");
+            }
             session.say("Context " + name + " is set; hadron context use " + name + " selects it.");
             return ExitCode.OK;
         }

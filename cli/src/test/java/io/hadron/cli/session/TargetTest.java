@@ -2,6 +2,10 @@ package io.hadron.cli.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.TreeMap;
+import java.util.Map;
+import java.io.OutputStream;
+import java.io.InputStream;
 import io.hadron.cli.CliRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +45,34 @@ class TargetTest {
                 .contains("127.0.0.1:1 (from context a)");
         assertThat(run("--url", "hadron://127.0.0.1:4", "get", "--timeout", "100ms").err())
                 .contains("127.0.0.1:4 (from --url)");
+    }
+
+    @Test
+    void theTokenOfAContextGoesOnlyToItsAddresses() {
+        run("context", "set", "prod", "--url", "hadron://a:7400,b:7401", "--token", "secret");
+        assertThat(resolve(null, null, Map.of()).token()).isEqualTo("secret");
+        assertThat(resolve("B:7401,a", null, Map.of()).token()).isEqualTo("secret");
+        for (String other : List.of("hadron://c:7400", "a:7401", "a:7400,c:7400", "http://a")) {
+            assertThat(resolve(other, null, Map.of()).token()).isNull();
+            assertThat(resolve(null, null, Map.of("HADRON_URL", other)).token()).isNull();
+            assertThat(resolve(other, "prod", Map.of()).token()).isNull();
+        }
+        assertThat(resolve("c", "prod", Map.of()).notice()).contains("prod is not sent");
+        assertThat(resolve("c", "prod", Map.of("HADRON_TOKEN", "mine")).token()).isEqualTo("mine");
+        assertThat(run("context", "set", "prod", "--url", "c").err()).contains("token is kept");
+    }
+
+    private Target resolve(String url, String context, Map<String, String> more) {
+        Map<String, String> variables = new TreeMap<>(more);
+        variables.put("XDG_CONFIG_HOME", config.toString());
+        return Target.resolve(
+                new GlobalOptions(null, url, null, context, null, null),
+                new Env(
+                        InputStream.nullInputStream(),
+                        OutputStream.nullOutputStream(),
+                        System.err,
+                        variables,
+                        Env.Terminals.NONE));
     }
 
     @Test
