@@ -1,5 +1,7 @@
 package io.hadron.cli.group;
 
+import io.hadron.client.admin.SeekResult;
+import io.hadron.client.admin.SeekOptions;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.Starts;
 import io.hadron.cli.output.Column;
@@ -107,9 +109,18 @@ public final class GroupCommand {
             name = "seek",
             description = {
                 "Move a group to another position. Its next message is the one at that position.",
-                "Messages in flight return to the group. Consumers continue by themselves."
+                "Unfinished messages before it are skipped, but delayed ones come when they are due.",
+                "Consumers continue by themselves."
             })
-    static final class Seek extends OneGroup {
+    static final class Seek extends CliCommand {
+        @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
+        private String group = "";
+
+        @Option(
+                names = "--drop-delayed",
+                description = "Also skip the delayed messages before the position.")
+        private boolean dropDelayed;
+
         @Option(
                 names = "--to",
                 paramLabel = Starts.LABEL,
@@ -124,20 +135,36 @@ public final class GroupCommand {
         private @Nullable Integer partition;
 
         @Override
-        GroupInfo act(Session session, String name) {
+        protected int run(Session session) {
+            String name = session.group(group);
             StartAt start = Starts.parse(session, "--to", to);
-            Starts.check(session, "--to", start, streamOf(session.admin().group(name)));
-            if (partition == null) {
-                return session.admin().seek(name, start);
-            }
-            int last = session.admin().group(name).partitionCount() - 1;
-            if (partition < 0 || partition > last) {
+            GroupInfo before = session.admin().group(name);
+            Starts.check(session, "--to", start, streamOf(before));
+            int last = before.partitionCount() - 1;
+            if (partition != null && (partition < 0 || partition > last)) {
                 throw new CommandFailure(
                         ExitCode.NOT_FOUND,
                         "the stream of " + name + " has no partition " + partition,
                         "its partitions are 0 to " + last);
             }
-            return session.admin().seek(name, start, partition);
+            SeekResult result =
+                    session.admin()
+                            .seek(
+                                    name,
+                                    start,
+                                    new SeekOptions(
+                                            partition == null ? -1 : partition, dropDelayed));
+            ObjectNode node = GroupJson.of(result.group()).put("keptDelayed", result.keptDelayed());
+            result.warnings().forEach(node.putArray("warnings")::add);
+            session.output().object(node, GroupJson::text);
+            session.output().flush();
+            result.warnings().forEach(warning -> session.say("warning: " + warning));
+            if (result.keptDelayed() > 0) {
+                session.say(
+                        result.keptDelayed()
+                                + " delayed messages before the new position still come when they are due; --drop-delayed skips them too");
+            }
+            return GroupJson.tell(session, List.of(result.group()));
         }
 
         private static String streamOf(GroupInfo group) {

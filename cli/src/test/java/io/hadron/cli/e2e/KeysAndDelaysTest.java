@@ -2,6 +2,9 @@ package io.hadron.cli.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.hadron.client.Transaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.client.Consumer;
@@ -131,6 +134,52 @@ class KeysAndDelaysTest {
         JsonNode described = NODE.run("group", "describe", group).json();
         assertThat(described.path("delayed").asInt()).isOne();
         assertThat(described.path("lag").asInt()).isZero();
+    }
+
+    @Test
+    void aSeekKeepsDelayedMessagesAndNamesWhatItSkips() {
+        create("");
+        NODE.run("pub", stream, "reached", "--after", "10m");
+        NODE.run("pub", stream, "failing");
+        NODE.run("group", "next", group, "--nack", "10m");
+        NODE.run("pub", stream, "ahead", "--after", "10m");
+        JsonNode moved;
+        try (HadronClient client = NODE.client();
+                Transaction open = client.begin()) {
+            open.publish(stream, Event.record("k", "open"));
+            await().until(() ->
+                    NODE.run("group", "describe", group).json().path("undecided").asInt() == 1);
+            moved = NODE.run("group", "seek", group, "--to", "latest").json();
+        }
+        assertThat(moved.path("keptDelayed").asInt()).isEqualTo(2);
+        assertThat(moved.path("warnings").toString())
+                .contains("1 messages before the new position", "1 records of open transactions");
+        assertThat(NODE.run("group", "delayed", group).json().findValuesAsText("offset"))
+                .containsExactly("1", "3");
+        assertThat(NODE.run("group", "seek", group, "--to", "latest", "--drop-delayed").err())
+                .contains("2 delayed messages that are not due are dropped");
+        assertThat(NODE.run("group", "delayed", group).json()).isEmpty();
+    }
+
+    @Test
+    void aTrimNamesTheDelayedMessagesThatItDeletesAndStopsAtATransaction() {
+        create("");
+        NODE.run("pub", stream, "reminder", "--after", "10m");
+        NODE.run("pub", stream, "plain");
+        NODE.run("group", "next", group, "--ack");
+        List<String> notices = new CopyOnWriteArrayList<>();
+        try (HadronClient client =
+                        HadronClient.builder(NODE.url()).onNotice(notices::add).connect();
+                Transaction open = client.begin()) {
+            assertThatThrownBy(() -> client.admin().trim(stream, 0, -2))
+                    .hasMessageContaining("only -1");
+            open.publish(stream, Event.record("k", "open"));
+            await().until(() ->
+                    NODE.run("group", "describe", group).json().path("undecided").asInt() == 1);
+            assertThat(client.admin().trim(stream, 0, -1)).isEqualTo(3);
+        }
+        assertThat(notices.toString())
+                .contains(group, "1 delayed messages", "a transaction is open");
     }
 
     @Test

@@ -116,8 +116,9 @@ public interface Admin {
     GroupInfo resume(String group);
 
     /**
-     * Moves a consumer group to another position in all partitions. Messages in flight return to
-     * the group.
+     * Moves a consumer group to another position in all partitions. The group skips the unfinished
+     * messages before that position, except delayed ones that are not due. Warnings go to the
+     * client's notice listener.
      */
     GroupInfo seek(String group, StartAt start);
 
@@ -129,6 +130,13 @@ public interface Admin {
     GroupInfo seek(String group, StartAt start, int partition);
 
     /**
+     * Moves a consumer group, and returns what that has done to the messages before the position.
+     */
+    default SeekResult seek(String group, StartAt start, SeekOptions options) {
+        throw new UnsupportedOperationException("this Admin knows no options of a seek");
+    }
+
+    /**
      * Explains the state of one message in a consumer group, for instance why it was not delivered.
      *
      * @param partition partition, from 0
@@ -137,7 +145,9 @@ public interface Admin {
     Explanation explain(String stream, int partition, long offset, String group);
 
     /**
-     * Deletes the records of a partition below an offset.
+     * Deletes the records of a partition below an offset, up to the first one of an open
+     * transaction. The client's notice listener is told of groups and pipelines that still needed
+     * them.
      *
      * @param before first offset to keep; -1 = delete all committed records
      * @return the first offset still available

@@ -91,8 +91,21 @@ public sealed interface ConsumerInput {
      * Moves the group to an offset between low mark and committed end. A new epoch begins: no
      * message is outstanding any more, and tokens of the old epoch are stale. Messages already
      * given up are still copied to the dead-letter stream.
+     *
+     * @param keepsDelayed whether the delayed messages before the offset keep waiting
+     * @param ahead the delayed records between the head and the offset, ascending
      */
-    record Seek(ObjectId group, long offset) implements ConsumerInput {}
+    record Seek(ObjectId group, long offset, boolean keepsDelayed, List<ScreenedRecord> ahead)
+            implements ConsumerInput {
+        public Seek {
+            ahead = List.copyOf(ahead);
+        }
+
+        /** A seek that keeps the delayed messages that the group has reached. */
+        public Seek(ObjectId group, long offset) {
+            this(group, offset, true, List.of());
+        }
+    }
 
     /**
      * Stops all deliveries of the group until {@link Resume}, including redeliveries. Members can

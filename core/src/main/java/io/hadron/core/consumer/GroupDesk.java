@@ -99,7 +99,7 @@ final class GroupDesk {
             return new OffsetOutOfRange(input.offset(), lowMark, committedEnd);
         }
         GroupState group = group(turn, input.group());
-        turn.decide(new ConsumerEntry.Seeked(group.id(), group.epoch() + 1, input.offset()));
+        Seeking.move(turn, group, input);
         leader(group.id()).takeBackFrom(Long.MAX_VALUE);
         leader(group.id()).wakeAll();
         leader(group.id()).openPlan(null);

@@ -75,6 +75,31 @@ public final class GroupReport {
         return Delays.list(group, from, limit);
     }
 
+    /**
+     * The messages below an offset that the group has reached and not finished.
+     *
+     * @param unfinished in flight or waiting
+     * @param undecided records of open transactions
+     */
+    public record Before(long unfinished, long undecided, long delayed) {}
+
+    /** Counts the messages that a seek or a trim to this offset concerns. */
+    public Before before(long offset) {
+        OffsetRanges range = OffsetRanges.of(0, Math.max(1, offset)).below(offset);
+        long undecided = group.waiting().parkedIn(range).count();
+        long[] unfinished = {group.waiting().select(range, _ -> true).count() - undecided};
+        group.inFlight().forEach(delivery -> unfinished[0] += delivery.liveIn(0, offset));
+        return new Before(
+                unfinished[0],
+                undecided,
+                group.heldBack().delayed().select(range, _ -> true).count());
+    }
+
+    /** The number of messages whose ack is part of an open transaction. */
+    public long lockedCount() {
+        return group.locks().count();
+    }
+
     /** Whether a message ahead of the head was cancelled. */
     public boolean isCancelled(long offset) {
         return group.heldBack().cancelled().contains(offset);

@@ -1,5 +1,13 @@
 package io.hadron.server.request;
 
+import io.hadron.core.partition.Intent;
+import io.hadron.core.model.ObjectId;
+import io.hadron.control.consumer.TrimWarnings;
+import io.hadron.control.consumer.GroupSeek;
+import io.hadron.proto.wire.SeekReport;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.SortedMap;
+import java.util.Queue;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.DelayedMessages;
 import io.hadron.control.consumer.Explanations;
@@ -81,16 +89,25 @@ final class GroupAnswers {
     GroupListResponse seek(GroupSeekRequest request) throws RequestFailure, InterruptedException {
         GroupInfo group = find(request.getNamespace(), request.getName());
         Start start = request.getStart();
-        return change(
-                group,
-                request.getPartition(),
-                (consumers, reply) ->
-                        ReadRequests.resolve(
-                                consumers.partition(),
-                                start,
-                                offset ->
-                                        step(new ConsumerInput.Seek(group.id(), offset))
-                                                .accept(consumers, reply)));
+        Queue<SeekReport> reports = new ConcurrentLinkedQueue<>();
+        GroupListResponse moved =
+                change(
+                        group,
+                        request.getPartition(),
+                        (consumers, reply) -> {
+                            GroupSeek seek =
+                                    new GroupSeek(
+                                            consumers,
+                                            group.id(),
+                                            !request.getDropDelayed(),
+                                            report -> {
+                                                reports.add(report);
+                                                reply.value(true);
+                                            },
+                                            reply::failure);
+                            ReadRequests.resolve(consumers.partition(), start, seek::to);
+                        });
+        return moved.toBuilder().addAllSeeks(reports).build();
     }
 
     private static BiConsumer<ConsumerController, ShardCalls.Reply<Boolean>> step(
@@ -149,20 +166,52 @@ final class GroupAnswers {
 
     TrimResponse trim(TrimRequest request) throws RequestFailure, InterruptedException {
         StreamController partition = partition(request.getGroup());
-        long mark =
-                ShardCalls.await(
-                        ShardCalls.<Long>ask(
-                                partition.shard(),
-                                reply -> {
-                                    if (partition.isServing()) {
-                                        long before = request.getBefore();
-                                        partition.trim(
-                                                before < 0 ? Long.MAX_VALUE : before, reply::value);
-                                    } else {
-                                        reply.failure(partition.notServing());
-                                    }
-                                }));
-        return TrimResponse.newBuilder().setLowMark(mark).build();
+        PartitionLookup.requireWritable(partition.place());
+        if (request.getBefore() < -1) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_REQUEST,
+                    "cannot trim before offset "
+                            + request.getBefore()
+                            + "; only -1 stands for all records");
+        }
+        long before = request.getBefore() == -1 ? Long.MAX_VALUE : request.getBefore();
+        return ShardCalls.await(
+                ShardCalls.<TrimResponse>ask(
+                        partition.shard(),
+                        reply -> {
+                            if (partition.isServing()) {
+                                long earlier = partition.log().lowMark();
+                                partition.trim(
+                                        before,
+                                        mark ->
+                                                reply.value(
+                                                        trimmed(partition, before, earlier, mark)));
+                            } else {
+                                reply.failure(partition.notServing());
+                            }
+                        }));
+    }
+
+    private TrimResponse trimmed(StreamController partition, long wanted, long earlier, long mark) {
+        TrimResponse.Builder response = TrimResponse.newBuilder().setLowMark(mark);
+        ConsumerController consumers = partitions.consumersOf(partition.log().group());
+        if (mark > earlier && consumers != null && consumers.isLeading()) {
+            response.addAllWarnings(TrimWarnings.of(consumers, mark, this::nameOf));
+        }
+        SortedMap<Long, Intent> open = partition.intents().open();
+        if (!open.isEmpty() && open.firstKey() < wanted) {
+            response.addWarnings(
+                    partition.place()
+                            + ": the records from offset "
+                            + mark
+                            + " on stay, because a transaction is open there; repeat this when it has ended (hadron tx list)");
+        }
+        return response.build();
+    }
+
+    private String nameOf(ObjectId id) {
+        GroupInfo group = metadata.get().group(id);
+        return group == null ? id.toString() : group.name().toString();
     }
 
     // ------------------------------------------------------------------ parts

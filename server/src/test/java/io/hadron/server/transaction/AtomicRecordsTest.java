@@ -270,6 +270,23 @@ class AtomicRecordsTest extends SharedNode {
                                         true));
         assertRefused(ErrorCode.INVALID_NAME, () -> publish(TransactionIds.STREAM, "forged"));
         assertRefused(
+                ErrorCode.INVALID_NAME, () -> client.admin().trim(TransactionIds.STREAM, 0, -1));
+        assertRefused(
+                ErrorCode.INVALID_NAME,
+                () ->
+                        client.admin()
+                                .delete(List.of(new ObjectRef("Namespace", "", "_hadron")), true));
+        assertRefused(
+                ErrorCode.INVALID_DDL,
+                () -> apply("Group", "spy, namespace: _hadron", "stream: transactions"));
+        assertRefused(
+                ErrorCode.INVALID_DDL,
+                () ->
+                        apply(
+                                "Pipeline",
+                                "spy",
+                                "input: x, stages: [{name: a, outputs: [{name: o, namespace: _hadron, stream: transactions}]}]"));
+        assertRefused(
                 ErrorCode.INVALID_DDL,
                 () -> apply("Stream", "transactions, namespace: _hadron", "partitions: 13"));
     }

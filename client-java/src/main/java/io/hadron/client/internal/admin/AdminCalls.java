@@ -1,5 +1,7 @@
 package io.hadron.client.internal.admin;
 
+import io.hadron.client.admin.SeekResult;
+import io.hadron.client.admin.SeekOptions;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.hadron.client.HadronException;
@@ -213,6 +215,11 @@ public final class AdminCalls implements Admin {
     }
 
     @Override
+    public SeekResult seek(String group, StartAt start, SeekOptions options) {
+        return groups.seek(group, start, options);
+    }
+
+    @Override
     public List<DelayedMessage> delayed(String group, int limit) {
         return groups.delayed(group, limit);
     }
@@ -242,7 +249,8 @@ public final class AdminCalls implements Admin {
 
     @Override
     public long trim(String stream, int partition, long before) {
-        return atLeader(
+        TrimResponse response =
+                atLeader(
                         Method.TRIM,
                         StreamName.parse(stream),
                         partition,
@@ -251,8 +259,9 @@ public final class AdminCalls implements Admin {
                                         .setGroup(controlGroup)
                                         .setBefore(before)
                                         .build(),
-                        TrimResponse.parser())
-                .getLowMark();
+                        TrimResponse.parser());
+        response.getWarningsList().forEach(lane.notices()::tell);
+        return response.getLowMark();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.hadron.client.internal.admin;
 
+import io.hadron.proto.wire.SeekReport;
+import io.hadron.client.admin.SeekResult;
+import io.hadron.client.admin.SeekOptions;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.DelayedMessage;
@@ -103,13 +106,22 @@ final class GroupCalls {
                 lane, List.of(name.namespace() + "/" + stream), method, request(name));
     }
 
+    /** Moves a group, and passes the warnings to the notice listener. */
     GroupInfo seek(String group, StartAt start, int partition) {
+        SeekResult result = seek(group, start, new SeekOptions(partition, false));
+        result.warnings().forEach(text -> lane.notices().tell("seek of " + group + ": " + text));
+        return result.group();
+    }
+
+    SeekResult seek(String group, StartAt start, SeekOptions options) {
+        int partition = options.partition();
+        SeekResults results = new SeekResults();
         StreamName name = StreamName.parse(group);
         StreamName stream = new StreamName(name.namespace(), first(name).getStream());
         int count = partitionsOf(stream);
         for (int i = 0; i < count; i++) {
             if (partition < 0 || partition == i) {
-                seekOne(name, stream, start, i);
+                results.add(i, seekOne(name, stream, start, options.withPartition(i)));
             }
         }
         if (partition >= count) {
@@ -117,7 +129,7 @@ final class GroupCalls {
                     ErrorCode.INVALID_REQUEST,
                     stream + " has " + count + " partitions; there is no partition " + partition);
         }
-        return describe(group);
+        return results.of(describe(group));
     }
 
     private int partitionsOf(StreamName stream) {
@@ -184,13 +196,16 @@ final class GroupCalls {
                                                 .build()));
     }
 
-    private void seekOne(StreamName group, StreamName stream, StartAt start, int partition) {
+    private List<SeekReport> seekOne(
+            StreamName group, StreamName stream, StartAt start, SeekOptions options) {
+        int partition = options.partition();
         GroupSeekRequest request =
                 GroupSeekRequest.newBuilder()
                         .setNamespace(group.namespace())
                         .setName(group.name())
                         .setStart(Starts.wire(start))
                         .setPartition(partition)
+                        .setDropDelayed(options.dropDelayed())
                         .build();
         Lane.LeaderCall<GroupListResponse> call =
                 new Lane.LeaderCall<>(
@@ -209,6 +224,7 @@ final class GroupCalls {
                             + partition
                             + " changed during the seek; lower partitions have already moved");
         }
+        return answer.getSeeksList();
     }
 
     private io.hadron.proto.wire.GroupInfo first(StreamName name) {
