@@ -16,6 +16,7 @@ final class DeadLetters {
     static final String PARTITION = PREFIX + "partition";
     static final String OFFSET = PREFIX + "offset";
     static final String GROUP = PREFIX + "group";
+    static final String STAGE = PREFIX + "stage";
     static final String ATTEMPTS = PREFIX + "attempts";
     static final String CAUSE = PREFIX + "cause";
     static final String REASON = PREFIX + "reason";
@@ -27,7 +28,7 @@ final class DeadLetters {
     static final String REDRIVEN_FROM = "hadron-redriven-from";
 
     private static final Set<String> OWN =
-            Set.of(STREAM, PARTITION, OFFSET, GROUP, ATTEMPTS, CAUSE, REASON, TIMESTAMP);
+            Set.of(STREAM, PARTITION, OFFSET, GROUP, STAGE, ATTEMPTS, CAUSE, REASON, TIMESTAMP);
 
     private DeadLetters() {}
 
@@ -43,6 +44,16 @@ final class DeadLetters {
         // If the stream and the group share a namespace, the header has the group's name without
         // it.
         return origin.equals(group) || origin.equals(group.substring(group.indexOf('/') + 1));
+    }
+
+    /** The original may be a dead letter itself, so the last header of either kind decides. */
+    static boolean isOfPipeline(Message letter) {
+        return letter.headers().reversed().stream()
+                .map(header -> header.key())
+                .filter(key -> key.equals(STAGE) || key.equals(GROUP))
+                .findFirst()
+                .orElse(GROUP)
+                .equals(STAGE);
     }
 
     /**
@@ -70,6 +81,9 @@ final class DeadLetters {
         node.put("attempts", number(message, ATTEMPTS))
                 .put("cause", text(message, CAUSE))
                 .put("reason", text(message, REASON));
+        if (isOfPipeline(message)) {
+            node.put("stage", text(message, STAGE));
+        }
         for (String field : new String[] {"key", "keyEncoding", "value", "valueEncoding"}) {
             if (record.has(field)) {
                 node.set(field, record.get(field));
@@ -95,7 +109,9 @@ final class DeadLetters {
                 + "/"
                 + node.path("offset").asText()
                 + "  "
-                + node.path("cause").asText()
+                + (node.has("stage")
+                        ? "stage " + node.path("stage").asText()
+                        : node.path("cause").asText())
                 + " after "
                 + node.path("attempts").asText()
                 + " attempts"

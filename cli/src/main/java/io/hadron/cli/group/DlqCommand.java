@@ -8,7 +8,6 @@ import io.hadron.cli.output.Json;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
@@ -25,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** Commands on dead letters. */
 @Command(
         name = "dlq",
-        description = "Show and send back dead letters: messages that a group gave up.",
+        description =
+                "Show and send back dead letters: messages that a group or a pipeline gave up.",
         subcommands = {
             DlqCommand.ListQueues.class,
             DlqCommand.Show.class,
@@ -34,20 +34,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class DlqCommand {
     private static final long MOST_COUNTED = 100_000;
-
-    /** Returns the name of a group's dead-letter stream. */
-    static String streamOf(GroupInfo group) {
-        if (group.deadLetter().isEmpty()) {
-            throw CommandFailure.failed(
-                    "the group "
-                            + group.namespace()
-                            + "/"
-                            + group.name()
-                            + " has no dead-letter stream",
-                    "add deadLetter: NAME to its spec and apply it");
-        }
-        return group.namespace() + "/" + group.deadLetter();
-    }
 
     /**
      * Returns the number of offsets in use on a stream. Control batches use offsets too, so there
@@ -76,12 +62,14 @@ public final class DlqCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            description = "List groups with a dead-letter stream, and the number of dead letters.")
+            description =
+                    "List groups and pipelines with a dead-letter stream, and the number of dead letters.")
     static final class ListQueues extends CliCommand {
         private static final Table TABLE =
                 new Table(
                         Column.text("NAMESPACE", "namespace"),
                         Column.text("GROUP", "group"),
+                        Column.text("PIPELINE", "pipeline"),
                         Column.text("DEAD LETTERS ON", "stream"),
                         Column.number("RECORDS", "records"),
                         Column.number("TO REDRIVE", "toRedrive"));
@@ -93,36 +81,42 @@ public final class DlqCommand {
             List<ObjectNode> rows = new ArrayList<>();
             for (GroupInfo group : groups) {
                 if (!group.deadLetter().isEmpty()) {
-                    rows.add(row(session, group, groups));
+                    rows.add(row(session, LetterOwner.of(group), groups));
                 }
             }
+            session.admin().get("Pipeline", given == null ? "" : given, "").stream()
+                    .map(LetterOwner::of)
+                    .filter(owner -> !owner.deadLetter().isEmpty())
+                    .forEach(owner -> rows.add(row(session, owner, groups)));
             session.output().rows(rows, TABLE);
             return ExitCode.OK;
         }
 
-        private static ObjectNode row(Session session, GroupInfo group, List<GroupInfo> all) {
-            String stream = streamOf(group);
+        private static ObjectNode row(Session session, LetterOwner owner, List<GroupInfo> all) {
+            String stream = owner.letters();
             long records = records(session, stream);
-            String redrive = Redriving.groupOf(group.name());
+            String redrive = owner.memory();
             long waiting =
                     all.stream()
-                            .filter(other -> other.namespace().equals(group.namespace()))
+                            .filter(other -> other.namespace().equals(owner.namespace()))
                             .filter(other -> other.name().equals(redrive))
                             .mapToLong(GroupInfo::lag)
                             .findFirst()
                             .orElse(records);
-            return Json.object()
-                    .put("namespace", group.namespace())
-                    .put("group", group.name())
-                    .put("stream", stream)
-                    .put("records", records)
-                    .put("toRedrive", waiting);
+            ObjectNode row =
+                    Json.object()
+                            .put("namespace", owner.namespace())
+                            .put("group", owner.pipeline() ? "" : owner.name())
+                            .put("stream", stream)
+                            .put("records", records)
+                            .put("toRedrive", waiting);
+            return owner.pipeline() ? row.put("pipeline", owner.name()) : row;
         }
     }
 
-    @Command(name = "show", description = "Show a group's dead letters with origin and reason.")
+    @Command(name = "show", description = "Show dead letters with origin and reason.")
     static final class Show extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
+        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = LetterOwner.HELP)
         private String group = "";
 
         @Option(
@@ -134,8 +128,8 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) {
-            String name = session.group(group);
-            String stream = streamOf(session.admin().group(name));
+            LetterOwner owner = LetterOwner.find(session, group);
+            String stream = owner.letters();
             RecordJson records = new RecordJson(false);
             try (RowStream rows = session.output().stream(DeadLetters::line)) {
                 Backlog.read(
@@ -143,7 +137,7 @@ public final class DlqCommand {
                         stream,
                         StartAt.first(),
                         record -> {
-                            if (rows.written() < count && DeadLetters.isOf(record, name)) {
+                            if (rows.written() < count && owner.owns(record)) {
                                 rows.write(DeadLetters.json(record, records));
                             }
                             return rows.written() < count;
@@ -156,14 +150,13 @@ public final class DlqCommand {
     @Command(
             name = "redrive",
             description = {
-                "Send a group's dead letters back to the stream that they come from, each only"
-                        + " once.",
+                "Send dead letters back to the stream that they come from, each only" + " once.",
                 "Dead letters that cannot be sent are listed and kept; the exit code is then 1.",
-                "All groups of that stream receive them. The dead letters remain until they are"
+                "All groups and pipelines of that stream receive them, and a pipeline runs all its stages again. The dead letters remain until they are"
                         + " purged."
             })
     static final class Redrive extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
+        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = LetterOwner.HELP)
         private String group = "";
 
         @Option(
@@ -180,15 +173,14 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) throws Exception {
-            String name = session.group(group);
-            GroupInfo info = session.admin().group(name);
+            LetterOwner owner = LetterOwner.find(session, group);
             String target = to == null ? null : session.stream(to);
-            Redriving.Result result = new Redriving(session, info, target).run(count);
+            Redriving.Result result = new Redriving(session, owner, target).run(count);
             session.output()
                     .object(
                             Json.object()
-                                    .put("group", name)
-                                    .put("from", streamOf(info))
+                                    .put(owner.kind(), owner.fullName())
+                                    .put("from", owner.letters())
                                     .put("redriven", result.sent())
                                     .put("kept", result.kept()),
                             node ->
@@ -205,11 +197,11 @@ public final class DlqCommand {
     @Command(
             name = "purge",
             description = {
-                "Delete all records of a group's dead-letter stream.",
+                "Delete all records of a dead-letter stream.",
                 "This includes the dead letters of other groups that share the stream."
             })
     static final class Purge extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
+        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = LetterOwner.HELP)
         private String group = "";
 
         @Option(
@@ -219,22 +211,26 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) {
-            String name = session.group(group);
-            String stream = streamOf(session.admin().group(name));
+            LetterOwner owner = LetterOwner.find(session, group);
+            String stream = owner.letters();
             long records = records(session, stream);
             Confirmation.require(
                     session, yes, "Delete all " + records + " dead letters on " + stream + "?");
+            boolean all = true;
             for (PartitionOffsets before : session.admin().offsets(stream, StartAt.latest())) {
                 // Delete only the current records: letters that arrive in the meantime stay.
-                session.admin().trim(stream, before.partition(), before.committedEnd());
+                all &=
+                        session.admin().trim(stream, before.partition(), before.committedEnd())
+                                >= before.committedEnd();
             }
+            long purged = all ? records : Math.max(0, records - records(session, stream));
             session.output()
                     .object(
                             Json.object()
-                                    .put("group", name)
+                                    .put(owner.kind(), owner.fullName())
                                     .put("stream", stream)
-                                    .put("purged", records),
-                            node -> Column.count(records) + " dead letters were deleted.\n");
+                                    .put("purged", purged),
+                            node -> Column.count(purged) + " dead letters were deleted.\n");
             return ExitCode.OK;
         }
     }

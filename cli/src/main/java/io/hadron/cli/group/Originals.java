@@ -29,8 +29,11 @@ final class Originals {
      * @throws HadronException if the original cannot be read now, but may still exist
      */
     @Nullable Message wholeOf(Message letter) {
-        boolean whole = letter.header(LOST) == null && letter.header(TRUNCATED) == null;
-        return whole ? letter : originalOf(letter);
+        return isWhole(letter) ? letter : originalOf(letter);
+    }
+
+    static boolean isWhole(Message letter) {
+        return letter.header(LOST) == null && letter.header(TRUNCATED) == null;
     }
 
     private @Nullable Message originalOf(Message letter) {

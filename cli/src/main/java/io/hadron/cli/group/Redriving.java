@@ -42,7 +42,7 @@ final class Redriving {
     private record Sending(Delivery letter, CompletableFuture<Receipt> receipt) {}
 
     private final Session session;
-    private final GroupInfo group;
+    private final LetterOwner owner;
     private final @Nullable String target;
     private final Originals originals;
     private final SentBefore sentBefore;
@@ -58,9 +58,9 @@ final class Redriving {
      *
      * @param target stream for all letters; null = the streams that they come from
      */
-    Redriving(Session session, GroupInfo group, @Nullable String target) {
+    Redriving(Session session, LetterOwner owner, @Nullable String target) {
         this.session = session;
-        this.group = group;
+        this.owner = owner;
         this.target = target;
         this.originals = new Originals(session.client());
         this.sentBefore = new SentBefore(session);
@@ -76,22 +76,22 @@ final class Redriving {
 
     /** Returns whether a group only remembers the letters of one of the other groups. */
     static boolean isItsGroup(GroupInfo group, List<GroupInfo> others) {
-        return group.name().startsWith(PREFIX)
-                && others.stream()
-                        .anyMatch(of ->
-                                of.namespace().equals(group.namespace())
-                                        && groupOf(of.name()).equals(group.name()));
+        return LetterOwner.isMemoryOfPipeline(group.name())
+                || (group.name().startsWith(PREFIX)
+                        && others.stream()
+                                .anyMatch(of ->
+                                        of.namespace().equals(group.namespace())
+                                                && groupOf(of.name()).equals(group.name())));
     }
 
     /** Sends at most {@code most} letters. */
     Result run(long most) {
-        String letters = DlqCommand.streamOf(group);
-        String name = group.namespace() + "/" + group.name();
+        String letters = owner.letters();
         long sent = 0;
         if (DlqCommand.offsets(session, letters) == 0) {
             return new Result(0, 0);
         }
-        String remember = groupOf(group.name());
+        String remember = owner.memory();
         try (Consumer consumer =
                 session.client()
                         .subscription(letters)
@@ -103,12 +103,12 @@ final class Redriving {
             while (sent < most) {
                 DeliveryBatch batch = consumer.pollBatch((int) Math.min(BATCH, most - sent), POLL);
                 if (batch.isEmpty()) {
-                    if (isDone(group.namespace() + "/" + remember)) {
+                    if (isDone(owner.namespace() + "/" + remember)) {
                         break;
                     }
                     continue;
                 }
-                sent += send(batch, name);
+                sent += send(batch);
             }
         } finally {
             publishers.values().forEach(Publisher::close);
@@ -125,11 +125,11 @@ final class Redriving {
     /**
      * Sends a batch and settles each letter by its own result. Returns the number of letters sent.
      */
-    private int send(DeliveryBatch batch, String name) {
+    private int send(DeliveryBatch batch) {
         List<Sending> sendings = new ArrayList<>();
         List<CompletableFuture<Void>> remembered = new ArrayList<>();
         for (Delivery letter : batch) {
-            if (!DeadLetters.isOf(letter, name)) {
+            if (!owner.owns(letter)) {
                 remembered.add(letter.ackAsync());
                 continue;
             }
@@ -168,11 +168,23 @@ final class Redriving {
         if (stream == null) {
             throw refused("its headers do not name the original stream; choose one with --to");
         }
+        // Any client can publish to the dead-letter stream, so a header proves nothing.
+        boolean known = owner.source().equals(letter.header(DeadLetters.STREAM));
+        if (target == null && !known) {
+            throw refused(
+                    "it names the stream "
+                            + stream
+                            + ", but the "
+                            + owner.kind()
+                            + " consumes "
+                            + owner.source()
+                            + "; to send it anyway, choose a stream with --to");
+        }
         String gone = goneStreams.get(stream);
         if (gone != null) {
             throw refused(gone);
         }
-        Message whole = originals.wholeOf(letter);
+        Message whole = known || Originals.isWhole(letter) ? originals.wholeOf(letter) : null;
         if (whole == null) {
             throw refused(
                     "it does not contain the whole record, and the original no longer exists");

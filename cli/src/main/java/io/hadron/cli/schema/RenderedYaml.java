@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Parses the simple YAML that nodes send: nested mappings and lists, indented by two spaces per
  * level, with text and whole numbers. Saves the command line a YAML library.
  */
-final class RenderedYaml {
+public final class RenderedYaml {
     private static final Pattern LINE =
             Pattern.compile("( *)(\"(?:[^\"\\\\]|\\\\.)*\"|[^:\"]+):(?: (.*))?");
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
@@ -21,7 +21,7 @@ final class RenderedYaml {
     private RenderedYaml() {}
 
     /** Parses a document. Ignores lines of any other form. */
-    static ObjectNode read(String yaml) {
+    public static ObjectNode read(String yaml) {
         return mapping(new ArrayDeque<>(List.of(yaml.split("\n", -1))), 0);
     }
 
