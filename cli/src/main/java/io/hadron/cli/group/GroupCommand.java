@@ -198,7 +198,9 @@ public final class GroupCommand {
             ObjectRef ref = session.ref("Group", name);
             session.admin().group(name);
             Confirmation.ask(session, yes, "Delete the group " + name + " and its position?");
-            session.admin().delete(List.of(ref), true, takeOver);
+            session.admin().delete(List.of(ref), true, takeOver).changes().stream()
+                    .flatMap(change -> change.warnings().stream())
+                    .forEach(warning -> session.say("warning: " + warning));
             ObjectNode node = Json.object().put("object", ref.toString()).put("deleted", true);
             session.output().object(node, n -> "Deleted group " + name + ".\n");
             return ExitCode.OK;

@@ -66,6 +66,9 @@ final class ChangePrinter {
                                 .put("field", field.field())
                                 .put("from", field.from())
                                 .put("to", field.to()));
+        if (!change.warnings().isEmpty()) {
+            change.warnings().forEach(node.putArray("warnings")::add);
+        }
         return node;
     }
 
@@ -91,6 +94,11 @@ final class ChangePrinter {
             }
             out.append(field.to().isEmpty() ? " (removed)" : field.to()).append('\n');
         }
+        change.warnings()
+                .forEach(text ->
+                        out.append("      ")
+                                .append(output.yellow("WARNING: " + text))
+                                .append('\n'));
     }
 
     private static String sign(Change change) {

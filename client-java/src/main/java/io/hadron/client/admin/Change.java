@@ -10,11 +10,28 @@ import java.util.List;
  * @param fields the changed fields
  * @param losesData whether the change deletes data
  * @param loss description of the deleted data; empty = none
+ * @param warnings for people: the promises that the change breaks, such as the order of keys
  */
 public record Change(
-        String action, ObjectRef object, List<FieldChange> fields, boolean losesData, String loss) {
+        String action,
+        ObjectRef object,
+        List<FieldChange> fields,
+        boolean losesData,
+        String loss,
+        List<String> warnings) {
     public Change {
         fields = List.copyOf(fields);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** A change without warnings. */
+    public Change(
+            String action,
+            ObjectRef object,
+            List<FieldChange> fields,
+            boolean losesData,
+            String loss) {
+        this(action, object, fields, losesData, loss, List.of());
     }
 
     /** The old and new value of a field, as text. */

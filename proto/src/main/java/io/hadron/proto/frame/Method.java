@@ -52,6 +52,8 @@ public enum Method {
     GET(24),
     /** DescribeRequest, DescribeResponse. */
     DESCRIBE(25),
+    /** BacklogRequest, BacklogResponse. Nodes ask each other when they plan a change. */
+    BACKLOG(26),
 
     /** GroupListRequest, GroupListResponse. */
     GROUP_LIST(30),

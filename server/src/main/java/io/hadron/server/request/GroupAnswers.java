@@ -61,6 +61,10 @@ final class GroupAnswers {
         this.rounds = new GroupRound.Rounds(self, metadata, partitions);
     }
 
+    Backlogs backlogs() {
+        return new Backlogs(self, metadata, partitions);
+    }
+
     GroupListResponse list(GroupListRequest request) throws RequestFailure, InterruptedException {
         GroupListResponse.Builder response = GroupListResponse.newBuilder();
         for (GroupInfo group : metadata.get().groups()) {

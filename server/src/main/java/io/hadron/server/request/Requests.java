@@ -4,6 +4,7 @@ import static io.hadron.server.request.Route.atOnce;
 import static io.hadron.server.request.Route.blocking;
 import static io.hadron.server.request.Route.takingOver;
 
+import io.hadron.proto.wire.BacklogRequest;
 import com.google.protobuf.MessageLite;
 import io.hadron.control.node.CommandSender;
 import io.hadron.control.node.Partitions;
@@ -171,6 +172,7 @@ public final class Requests {
                 blocking(Method.DELETE, DeleteRequest.parser(), schema::delete),
                 blocking(Method.GET, GetRequest.parser(), schema::get),
                 blocking(Method.DESCRIBE, DescribeRequest.parser(), schema::describe),
+                blocking(Method.BACKLOG, BacklogRequest.parser(), groups.backlogs()::local),
                 // Consumer groups
                 blocking(Method.GROUP_LIST, GroupListRequest.parser(), groups::list),
                 blocking(Method.GROUP_DESCRIBE, GroupRequest.parser(), groups::describe),

@@ -1,5 +1,6 @@
 package io.hadron.server.request;
 
+import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
@@ -64,7 +65,7 @@ final class SchemaAnswers {
     }
 
     /** Plans the changes of the documents, and reports all their problems. */
-    ChangeResponse plan(ChangeRequest request) throws RequestFailure {
+    ChangeResponse plan(ChangeRequest request) throws RequestFailure, InterruptedException {
         DdlResult parsed = parse(request);
         MetadataView view = metadata.get();
         ChangeSet changes = changeSet(request, parsed);
@@ -73,12 +74,16 @@ final class SchemaAnswers {
         if (plan.isApplicable()) {
             problems.addAll(HeapNeed.refusals(view, command(changes)));
         }
+        Consequences consequences = groups.backlogs().consequences(view, plan);
+        problems.addAll(consequences.problems());
         problems.addAll(parsed.problems());
         problems.addAll(sizes.problems(view, parsed.documents()));
         problems.sort(
                 Problem.inOrderOf(
                         request.getFilesList().stream().map(file -> file.getName()).toList()));
-        return SchemaWire.plan(plan).addAllProblems(SchemaWire.problems(problems)).build();
+        return SchemaWire.plan(plan, consequences)
+                .addAllProblems(SchemaWire.problems(problems))
+                .build();
     }
 
     /** Reports the problems of the documents, without regard to the present schema. */
@@ -127,6 +132,12 @@ final class SchemaAnswers {
         if (!tooMuch.isEmpty()) {
             throw SchemaWire.rejected(tooMuch);
         }
+        Consequences consequences = groups.backlogs().consequences(view, plan);
+        if (!consequences.problems().isEmpty()) {
+            throw SchemaWire.rejected(
+                    Stream.concat(consequences.problems().stream(), plan.problems().stream())
+                            .toList());
+        }
         MetadataOutcome outcome = commands.send(command);
         return switch (outcome) {
             case MetadataOutcome.ChangeSetApplied applied -> {
@@ -137,7 +148,7 @@ final class SchemaAnswers {
                                 .map(AppliedChange::ref)
                                 .toList(),
                         applied.version());
-                yield SchemaWire.applied(plan, applied);
+                yield SchemaWire.applied(plan, consequences, applied);
             }
             case MetadataOutcome.Rejected rejected ->
                     throw SchemaWire.rejected(placed(rejected.problems(), plan));

@@ -1,5 +1,6 @@
 package io.hadron.server.request;
 
+import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.AppliedChange;
@@ -24,14 +25,17 @@ import java.util.TreeMap;
 final class SchemaWire {
     private SchemaWire() {}
 
-    static ChangeResponse.Builder plan(Plan plan) {
+    static ChangeResponse.Builder plan(Plan plan, Consequences consequences) {
         ChangeResponse.Builder response = ChangeResponse.newBuilder();
-        plan.changes().forEach(change -> response.addChanges(change(change, change.action())));
+        plan.changes()
+                .forEach(change ->
+                        response.addChanges(change(change, change.action(), consequences)));
         return response;
     }
 
     /** The applied changes, with the differences from the plan. */
-    static ChangeResponse applied(Plan plan, MetadataOutcome.ChangeSetApplied applied) {
+    static ChangeResponse applied(
+            Plan plan, Consequences consequences, MetadataOutcome.ChangeSetApplied applied) {
         Map<ObjectRef, PlannedChange> planned = new TreeMap<>();
         plan.changes().forEach(change -> planned.put(change.ref(), change));
         ChangeResponse.Builder response =
@@ -43,16 +47,18 @@ final class SchemaWire {
                             ? Change.newBuilder()
                                     .setAction(action(change.action()))
                                     .setObject(ref(change.ref()))
-                            : change(details, change.action()));
+                            : change(details, change.action(), consequences));
         }
         return response.build();
     }
 
-    private static Change.Builder change(PlannedChange change, AppliedChange.ChangeAction action) {
+    private static Change.Builder change(
+            PlannedChange change, AppliedChange.ChangeAction action, Consequences consequences) {
         Change.Builder wire =
                 Change.newBuilder()
                         .setAction(action(action))
                         .setObject(ref(change.ref()))
+                        .addAllWarnings(consequences.warnings(change.ref()))
                         .setLosesData(!change.losses().isEmpty())
                         .setLoss(String.join("; ", change.losses()));
         change.fields()

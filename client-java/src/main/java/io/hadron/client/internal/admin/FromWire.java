@@ -59,7 +59,8 @@ final class FromWire {
                 ref(change.getObject()),
                 fields,
                 change.getLosesData(),
-                change.getLoss());
+                change.getLoss(),
+                change.getWarningsList());
     }
 
     static io.hadron.proto.wire.ObjectRef wire(ObjectRef ref) {

@@ -1,0 +1,20 @@
+package io.hadron.core.cluster.planner;
+
+import java.util.Map;
+
+/**
+ * The unfinished work of a group or a pipeline, summed over the partitions that have answered.
+ *
+ * @param complete whether all partitions have answered
+ * @param unfinished messages of a group, or open instances
+ * @param outputs by {@code namespace/name}: the open instances that will write to the stream
+ * @param stages by name: the open instances that have not done the stage
+ */
+public record Backlog(
+        boolean complete,
+        boolean paused,
+        long unfinished,
+        long delayed,
+        long locked,
+        Map<String, Long> outputs,
+        Map<String, Long> stages) {}

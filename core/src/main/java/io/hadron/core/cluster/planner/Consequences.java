@@ -1,0 +1,275 @@
+package io.hadron.core.cluster.planner;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
+import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StreamSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the promises that a plan breaks. This depends on the state of partitions, so it is no part
+ * of the {@link Planner}, whose result every replay of the controller's log must repeat.
+ */
+public final class Consequences {
+    private final MetadataView state;
+    private final Function<SchemaObject, Backlog> backlogs;
+    private final Set<ObjectRef> removed = new TreeSet<>();
+    private final Set<ObjectRef> planned = new TreeSet<>();
+    private final Map<ObjectRef, List<String>> warnings = new TreeMap<>();
+    private final List<Problem> problems = new ArrayList<>();
+
+    /**
+     * @param backlogs asked only for the groups and pipelines that the plan concerns
+     */
+    public Consequences(MetadataView state, Plan plan, Function<SchemaObject, Backlog> backlogs) {
+        this.state = state;
+        this.backlogs = backlogs;
+        for (PlannedChange change : plan.changes()) {
+            planned.add(change.ref());
+            if (change.action() == ChangeAction.DELETE || change.action() == ChangeAction.REPLACE) {
+                removed.add(change.ref());
+            }
+        }
+        for (PlannedChange change : plan.changes()) {
+            SchemaObject now = state.object(change.ref());
+            if (now != null && removed.contains(change.ref())) {
+                removal(change, now);
+            } else if (now != null && change.action() == ChangeAction.CHANGE) {
+                change(now, change.target());
+            }
+        }
+    }
+
+    public List<String> warnings(ObjectRef ref) {
+        return warnings.getOrDefault(ref, List.of());
+    }
+
+    /** Returns the reasons to refuse the plan, beyond its own problems. */
+    public List<Problem> problems() {
+        return List.copyOf(problems);
+    }
+
+    private void removal(PlannedChange change, SchemaObject now) {
+        switch (now) {
+            case SchemaObject.NamespaceInfo _ -> {}
+            case StreamInfo stream -> streamRemoval(change, stream);
+            case GroupInfo _ -> {
+                Backlog backlog = backlogs.apply(now);
+                warnOf(now, backlog.delayed(), "delayed messages that are not due are dropped");
+                warnOf(now, backlog.unfinished(), "unfinished messages are dropped");
+                warnOf(now, backlog.locked(), "acks in open transactions lose their effect");
+            }
+            case PipelineInfo _ ->
+                    warnOf(
+                            now,
+                            backlogs.apply(now).unfinished(),
+                            "open instances end without their remaining stages");
+        }
+    }
+
+    private void streamRemoval(PlannedChange change, StreamInfo stream) {
+        if (stream.spec().dedupe() != null) {
+            warn(stream, "its ids are forgotten: a new stream of this name stores them again");
+        }
+        for (PipelineInfo pipeline : state.pipelines()) {
+            boolean revised = pipeline.meta().revision() > 1 || planned.contains(pipeline.ref());
+            if (!revised || removed.contains(pipeline.ref())) {
+                continue;
+            }
+            Backlog backlog = backlogs.apply(pipeline);
+            long open = backlog.outputs().getOrDefault(stream.name().toString(), 0L);
+            if (open > 0) {
+                problems.add(
+                        new Problem(
+                                ProblemCode.IN_USE,
+                                change.place(),
+                                stream.ref()
+                                        + " cannot be removed: "
+                                        + open
+                                        + " open instances of "
+                                        + pipeline.ref()
+                                        + " will write to it",
+                                "let them end, or cancel them; list them with: hadron pipeline instances "
+                                        + pipeline.name()
+                                        + " --open"));
+            } else if (!backlog.complete()) {
+                warn(
+                        stream,
+                        "not all partitions of "
+                                + pipeline.ref()
+                                + " answer: open instances of an older revision that write to this stream will fail until it exists again");
+            }
+        }
+    }
+
+    private void change(SchemaObject now, @Nullable Target target) {
+        if (now instanceof StreamInfo stream && target instanceof Target.StreamTarget next) {
+            streamChange(stream, next.spec());
+        } else if (now instanceof GroupInfo group && target instanceof Target.GroupTarget next) {
+            groupChange(group, next.spec());
+        } else if (now instanceof PipelineInfo pipeline
+                && target instanceof Target.PipelineTarget next) {
+            pipelineChange(pipeline, next.spec());
+        }
+    }
+
+    private void streamChange(StreamInfo stream, StreamSpec next) {
+        boolean grows = next.partitions() > stream.spec().partitions();
+        boolean shorter = stream.spec().retention().losesDataWhenChangedTo(next.retention());
+        boolean smaller = next.maxRecordSize().compareTo(stream.spec().maxRecordSize()) < 0;
+        for (GroupInfo group : state.groupsOf(stream.id())) {
+            if (grows) {
+                growth(
+                        stream,
+                        group,
+                        group.spec().ordering() == Ordering.KEY
+                                || group.spec().delivery().maxInFlight() == 1);
+            }
+            if (shorter && !removed.contains(group.ref())) {
+                warn(
+                        stream,
+                        "retention also deletes unfinished messages and delayed ones that are not due; "
+                                + group.ref()
+                                + " has "
+                                + backlogs.apply(group).unfinished()
+                                + " unfinished and at least "
+                                + backlogs.apply(group).delayed()
+                                + " delayed");
+            }
+        }
+        for (PipelineInfo pipeline : state.pipelines()) {
+            boolean reads = pipeline.streamId().equals(stream.id());
+            if (reads && grows) {
+                growth(stream, pipeline, pipeline.spec().ordering() == Ordering.KEY);
+            }
+            if (reads && shorter) {
+                warn(
+                        stream,
+                        pipeline.ref()
+                                + " loses the deleted events that it has not read; open instances keep theirs");
+            }
+            if (smaller && pipeline.spec().targets(pipeline.name()).contains(stream.name())) {
+                warn(
+                        stream,
+                        "stages of "
+                                + pipeline.ref()
+                                + " fail if their outputs exceed the new size, also in open instances");
+            }
+        }
+    }
+
+    private void growth(StreamInfo stream, SchemaObject reader, boolean ordered) {
+        if (removed.contains(reader.ref())) {
+            return;
+        }
+        if (ordered) {
+            warn(
+                    stream,
+                    "keys move to other partitions, so "
+                            + reader.ref()
+                            + " may get new messages of a key before older ones; to keep the order, stop the publishers and let it finish before this change");
+        }
+        if (backlogs.apply(reader).paused()) {
+            warn(
+                    stream,
+                    reader.ref()
+                            + " is paused, but runs on the new partitions; pause it again after this change");
+        }
+    }
+
+    private void groupChange(GroupInfo group, GroupSpec next) {
+        GroupSpec now = group.spec();
+        ordering(group, now.ordering(), next.ordering(), "messages that the group has reached");
+        letters(group, now.deadLetter(), next.deadLetter());
+        if (now.deadLetter() != null && next.deadLetter() == null) {
+            warn(
+                    group,
+                    "rejected messages are dropped from now on, and failing ones come again without end");
+        }
+        if (next.deadLetter() != null
+                && (now.deadLetter() == null
+                        || next.delivery().maxDeliveries() < now.delivery().maxDeliveries())) {
+            warn(
+                    group,
+                    "waiting messages with "
+                            + next.delivery().maxDeliveries()
+                            + " attempts become dead letters at once");
+        }
+        if (!now.start().equals(next.start())) {
+            warn(group, "start does not move an existing group; use hadron group seek");
+        }
+    }
+
+    private void pipelineChange(PipelineInfo pipeline, PipelineSpec next) {
+        PipelineSpec now = pipeline.spec();
+        ordering(pipeline, now.ordering(), next.ordering(), "open instances");
+        letters(pipeline, now.deadLetter(), next.deadLetter());
+        now.stages().stream()
+                .filter(stage -> next.stageIndex(stage.name()) < 0)
+                .forEach(stage ->
+                        warnOf(
+                                pipeline,
+                                backlogs.apply(pipeline).stages().getOrDefault(stage.name(), 0L),
+                                "open instances still need workers for the removed stage "
+                                        + stage.name()));
+        if (next.history() < now.history()) {
+            warn(
+                    pipeline,
+                    "ended instances beyond the shorter history are forgotten, and cannot be rerun");
+        }
+        if (!now.start().equals(next.start())) {
+            warn(pipeline, "start does not move an existing pipeline");
+        }
+    }
+
+    private void ordering(SchemaObject object, Ordering now, Ordering next, String begun) {
+        if (now != next) {
+            warn(
+                    object,
+                    next == Ordering.KEY
+                            ? "the order of keys does not cover "
+                                    + begun
+                                    + "; later ones may pass them"
+                            : "the order of keys ends at once: later ones may pass " + begun);
+        }
+    }
+
+    private void letters(SchemaObject object, @Nullable ObjectName now, @Nullable ObjectName next) {
+        if (now != null && !now.equals(next)) {
+            warn(
+                    object,
+                    "earlier dead letters stay on "
+                            + now
+                            + ", where hadron dlq does not look; redrive them before this change");
+        }
+    }
+
+    private void warnOf(SchemaObject object, long count, String text) {
+        if (!backlogs.apply(object).complete()) {
+            warn(object, count + " or more " + text + " (not all partitions answer)");
+        } else if (count > 0) {
+            warn(object, count + " " + text);
+        }
+    }
+
+    private void warn(SchemaObject object, String text) {
+        warnings.computeIfAbsent(object.ref(), _ -> new ArrayList<>()).add(text);
+    }
+}
