@@ -7,12 +7,15 @@ import io.hadron.client.Message;
 import io.hadron.client.Outcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
 
 /** Calls one listener method. */
@@ -27,6 +30,21 @@ final class ListenerMethod implements Handler {
                 && !Outcome.class.isAssignableFrom(declared.getReturnType())) {
             throw new IllegalStateException(
                     "a @HadronListener must return void or Outcome: " + declared);
+        }
+        if (AnnotatedElementUtils.hasAnnotation(declared, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(
+                        AopUtils.getTargetClass(bean), Async.class)) {
+            throw new IllegalStateException(
+                    "a @HadronListener must not be @Async, which would ack before the work is done: "
+                            + declared
+                            + ". Remove @Async; listeners already run in parallel.");
+        }
+        // The call would run on the proxy, without its advice and with empty fields.
+        if (AopUtils.isCglibProxy(bean)
+                && Modifier.isFinal(declared.getModifiers())
+                && !Modifier.isStatic(declared.getModifiers())) {
+            throw new IllegalStateException(
+                    "a @HadronListener of a proxied bean must not be final: " + declared);
         }
         this.bean = bean;
         this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());

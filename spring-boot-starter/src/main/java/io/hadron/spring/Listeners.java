@@ -12,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -71,14 +72,30 @@ final class Listeners implements SmartLifecycle {
         for (String name : MAPPERS) {
             Object mapper =
                     ClassUtils.isPresent(name, loader)
-                            ? context.getBeanProvider(ClassUtils.resolveClassName(name, loader))
-                                    .getIfUnique()
+                            ? mapper(ClassUtils.resolveClassName(name, loader))
                             : null;
             if (mapper != null) {
                 return Codec.json(type, mapper);
             }
         }
         return Codec.json(type);
+    }
+
+    private @Nullable Object mapper(Class<?> type) {
+        Object unique = context.getBeanProvider(type).getIfUnique();
+        List<String> names = List.of(context.getBeanNamesForType(type));
+        if (unique != null || names.isEmpty()) {
+            return unique;
+        }
+        for (String usual : List.of("objectMapper", "jsonMapper")) {
+            if (names.contains(usual)) {
+                return context.getBean(usual);
+            }
+        }
+        throw new IllegalStateException(
+                "a @HadronListener cannot choose among the JSON mappers "
+                        + names
+                        + ". Mark one as @Primary.");
     }
 
     private void subscribe(HadronListener listener, Handler handler) {

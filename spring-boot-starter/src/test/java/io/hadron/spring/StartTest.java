@@ -3,12 +3,15 @@ package io.hadron.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.Async;
 
 /**
  * Starts without a broker. The check of the packages runs the example application against a real
@@ -41,6 +44,39 @@ class StartTest {
                     "--hadron.lazy=" + lazy,
                     "--management.health.hadron.enabled=false"
                 });
+    }
+
+    static class Detached {
+        @Async
+        @HadronListener(stream = "orders", group = "later")
+        void bill(String order) {}
+    }
+
+    static class TwoMappers {
+        @Bean
+        ObjectMapper first() {
+            return new ObjectMapper();
+        }
+
+        @Bean
+        ObjectMapper second() {
+            return new ObjectMapper();
+        }
+
+        @HadronListener(stream = "orders", group = "sums")
+        void add(int[] amounts) {}
+    }
+
+    @Test
+    void anAsyncListenerIsRefused() {
+        assertThatThrownBy(() -> start(true, Application.class, Detached.class))
+                .hasStackTraceContaining("must not be @Async");
+    }
+
+    @Test
+    void twoEqualMappersAreRefused() {
+        assertThatThrownBy(() -> start(true, Application.class, TwoMappers.class))
+                .hasStackTraceContaining("JSON mappers [first, second]");
     }
 
     @Test
