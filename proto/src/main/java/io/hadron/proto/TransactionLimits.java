@@ -15,7 +15,7 @@ public final class TransactionLimits {
     public static final int PARTICIPANTS = 1_000;
 
     /** Open transactions of one channel. */
-    public static final int OPEN_PER_CHANNEL = 1_000;
+    public static final int OPEN_PER_CHANNEL = 10_000;
 
     /** Unfinished transactions of one controller. */
     public static final int OPEN_PER_CONTROLLER = 100_000;
