@@ -63,7 +63,11 @@ final class TopicRequests {
 
         @Override
         public void grant(Credit credit) {
-            Objects.requireNonNull(subscriber).grant(Integer.toUnsignedLong(credit.getAdd()));
+            if (credit.getAdd() < 0) {
+                router.drain(Objects.requireNonNull(subscriber));
+            } else {
+                Objects.requireNonNull(subscriber).grant(credit.getAdd());
+            }
         }
 
         @Override

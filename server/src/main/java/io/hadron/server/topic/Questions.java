@@ -101,7 +101,7 @@ final class Questions {
                     token,
                     ErrorCode.UNAVAILABLE,
                     "the responder of " + request.topic() + " has just gone");
-        } else if (!local.ask(token, request)) {
+        } else if (!local.ask(token, request, timeoutMs)) {
             fail(
                     token,
                     ErrorCode.OVERLOADED,

@@ -81,7 +81,7 @@ public final class Subscriber {
     }
 
     /** Sends a request. Returns false if the subscriber has no room for it. */
-    synchronized boolean ask(long token, Published request) {
+    synchronized boolean ask(long token, Published request, int timeoutMs) {
         if (credit < request.records().remaining()
                 || channel.session().pendingBytes() >= WINDOW_BYTES) {
             return false;
@@ -91,7 +91,11 @@ public final class Subscriber {
         channel.session()
                 .push(
                         channel.id(),
-                        TopicPush.newBuilder().addTopics(request.topic()).setToken(token).build(),
+                        TopicPush.newBuilder()
+                                .addTopics(request.topic())
+                                .setToken(token)
+                                .setTimeoutMs(timeoutMs)
+                                .build(),
                         List.of(new HeapPayload(request.records())));
         return true;
     }

@@ -85,6 +85,11 @@ public final class TopicRouter {
         return subscriber;
     }
 
+    /** Sends nothing new to a subscriber. It may still reply to its requests. */
+    public void drain(Subscriber subscriber) {
+        table.remove(subscriber);
+    }
+
     public void unsubscribe(Subscriber subscriber) {
         subscriber.close();
         table.remove(subscriber);

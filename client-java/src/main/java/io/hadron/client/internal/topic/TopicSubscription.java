@@ -164,14 +164,19 @@ final class TopicSubscription implements Subscription {
                 batches.add(SingleRecords.next(payload));
             }
             try {
-                handler.execute(() -> handle(push, batches));
+                long arrivedNanos = System.nanoTime();
+                handler.execute(() -> handle(push, batches, arrivedNanos));
             } catch (RejectedExecutionException e) {
                 // The subscription is closing. Its end fails the requests that it has not answered.
                 return;
             }
         }
 
-        private void handle(TopicPush push, List<ByteBuffer> batches) {
+        private void handle(TopicPush push, List<ByteBuffer> batches, long arrivedNanos) {
+            boolean expired =
+                    push.getTimeoutMs() > 0
+                            && System.nanoTime() - arrivedNanos
+                                    > TimeUnit.MILLISECONDS.toNanos(push.getTimeoutMs());
             handling = Thread.currentThread();
             lost(push.getDropped());
             for (int i = 0; i < batches.size() && !closed.get(); i++) {
@@ -182,7 +187,7 @@ final class TopicSubscription implements Subscription {
                         dropped = 0) {
                     messages.add(new ArrivedMessage(push.getTopics(i), reader.record(), dropped));
                 }
-                for (int j = 0; j < messages.size() && !closed.get(); j++) {
+                for (int j = 0; j < messages.size() && !expired && !closed.get(); j++) {
                     handle(messages.get(j), push.getToken());
                 }
                 handledBytes += batches.get(i).remaining();
@@ -286,7 +291,15 @@ final class TopicSubscription implements Subscription {
         }
     }
 
+    /** Asks the node to send nothing new. Older nodes go on until the channel closes. */
+    private void drain() {
+        if (current != null) {
+            current.connection.credit(current.channel, -1);
+        }
+    }
+
     private void shutDown() {
+        lane.loop().execute(this::drain);
         handler.shutdown();
         try {
             if (!handler.awaitTermination(HANDLER_SECONDS, TimeUnit.SECONDS)) {
