@@ -1,6 +1,7 @@
 package io.hadron.client.internal.consume;
 
 import io.hadron.client.Delivery;
+import io.hadron.client.HadronException;
 import io.hadron.client.Transaction;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.transaction.HeldMessage;
@@ -36,6 +37,9 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
     private @Nullable CompletableFuture<Void> permission;
 
     private long askedNanos;
+
+    /** The error of the last transaction that had this ack, if it failed. */
+    private volatile @Nullable HadronException failure;
 
     GroupDelivery(Push push, int leaderEpoch, RecordView record, int attempt) {
         super(push.session().source(), leaderEpoch, record);
@@ -88,7 +92,17 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
         if (!claim()) {
             return;
         }
-        if (enlisted) {
+        HadronException failed = failure;
+        if (failed != null) {
+            sendNack(0);
+            transactions()
+                    .lane()
+                    .notices()
+                    .tell(
+                            this
+                                    + " is not acked, because its transaction failed: "
+                                    + failed.getMessage());
+        } else if (enlisted) {
             push.session().settle(Settling.of(push, offset(), Verdict.ACK, 0, ""));
         } else {
             push.session().ack(push, offset(), 1);
@@ -97,6 +111,11 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
 
     @Override
     public CompletableFuture<Void> ackAsync() {
+        HadronException failed = failure;
+        if (failed != null) {
+            nack();
+            return CompletableFuture.failedFuture(failed);
+        }
         if (!claim()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -169,7 +188,14 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
 
     @Override
     public Transaction begin() {
-        return transactions().beginWith(transaction -> transaction.ack(this));
+        try {
+            return transactions().beginWith(transaction -> transaction.ack(this));
+        } catch (HadronException e) {
+            if (settled == 0) {
+                failure = e;
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -188,6 +214,7 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
             return false;
         }
         enlisted = true;
+        failure = null;
         push.session().enlisted(1);
         return true;
     }
@@ -198,7 +225,8 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
     }
 
     @Override
-    public void release() {
+    public void release(@Nullable HadronException failure) {
+        this.failure = failure;
         push.session().enlisted(-1);
         settled = 0;
     }

@@ -117,6 +117,11 @@ final class Inbox {
                 if (next == null) {
                     return;
                 }
+                if (next.attempt() > 1) { // a retry comes alone, see Taking#some
+                    pending.addFirst(next);
+                    wake(1);
+                    return;
+                }
                 into.add(next);
             }
         } finally {

@@ -70,7 +70,10 @@ final class Taking {
                 return found;
             }
             found.add(first);
-            inbox.takeMore(found, max);
+            // A retry comes alone, so that a bad message does not fail its neighbours again.
+            if (first.attempt() <= 1) {
+                inbox.takeMore(found, max);
+            }
             List<GroupDelivery> given = permitted(found, deadlineNanos);
             if (!given.isEmpty() || System.nanoTime() - deadlineNanos >= 0) {
                 return given;

@@ -1,5 +1,8 @@
 package io.hadron.client.internal.transaction;
 
+import io.hadron.client.HadronException;
+import org.jspecify.annotations.Nullable;
+
 /** A delivered message as a transaction sees it. Thread-safe. */
 public interface HeldMessage {
     /** One push of a group; equal for all its messages. */
@@ -24,8 +27,11 @@ public interface HeldMessage {
     /** Whether a transaction has reserved the message before. */
     boolean wasEnlisted();
 
-    /** Undoes {@link #enlist}, so that the message can be settled or reserved again. */
-    void release();
+    /**
+     * Undoes {@link #enlist}, so that the message can be settled or reserved again. After a
+     * failure, an ack counts as a nack.
+     */
+    void release(@Nullable HadronException failure);
 
     /** Nacks a released message, unless a running handler settles it. */
     void retry();

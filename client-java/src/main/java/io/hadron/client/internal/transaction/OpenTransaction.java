@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction on the application's threads. The monitor of its draft guards its state. */
@@ -43,7 +42,7 @@ final class OpenTransaction implements Transaction {
      */
     private final boolean repeated;
 
-    private final AtomicBoolean released = new AtomicBoolean();
+    private int released;
     private final List<StageOutcome.Notice> notices = new ArrayList<>(0);
     private @Nullable HadronException refusal;
     private boolean committing;
@@ -56,6 +55,7 @@ final class OpenTransaction implements Transaction {
         this.repeated = repeated;
         this.draft = new Draft(owner.lane().codec(), owner.spareBuffers());
         this.sender = new TransactionSender(owner, draft, timeoutMs);
+        sender.result().whenComplete((done, failure) -> releaseIfFailed());
     }
 
     @Override
@@ -215,6 +215,7 @@ final class OpenTransaction implements Transaction {
                                 "After a rollback, wait for its next delivery.");
                     }
                 }
+                releaseIfFailed();
                 requireOpen();
                 linger();
             }
@@ -380,6 +381,7 @@ final class OpenTransaction implements Transaction {
                                 ErrorCode.TRANSACTION_ENDED,
                                 "a transaction cannot be rolled back after commit()"));
             }
+            refusal = refusal != null ? refusal : sender.failure();
             withdrawn = true;
         }
         HadronException cause =
@@ -412,18 +414,37 @@ final class OpenTransaction implements Transaction {
         }
     }
 
+    /** The application may never close a failed transaction, and its messages hold credit. */
+    private void releaseIfFailed() {
+        synchronized (draft) {
+            if (!committing && !withdrawn && !repeated && sender.failure() != null) {
+                releaseMessages();
+            }
+        }
+    }
+
     private void releaseMessages() {
-        if (released.compareAndSet(false, true)) {
-            messages().forEach(HeldMessage::release);
-            if (!repeated) {
-                messages().forEach(HeldMessage::retry);
+        synchronized (draft) {
+            HadronException failure = refusal != null || withdrawn ? refusal : sender.failure();
+            for (HeldMessage message : takeUnreleased()) {
+                message.release(failure);
+                if (!repeated) {
+                    message.retry();
+                }
             }
         }
     }
 
     private void giveUpMessages() {
-        if (released.compareAndSet(false, true)) {
-            messages().forEach(HeldMessage::giveUp);
+        takeUnreleased().forEach(HeldMessage::giveUp);
+    }
+
+    private List<HeldMessage> takeUnreleased() {
+        synchronized (draft) {
+            List<HeldMessage> all = messages();
+            int from = released;
+            released = all.size();
+            return all.subList(from, released);
         }
     }
 

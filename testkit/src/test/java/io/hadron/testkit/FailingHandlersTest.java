@@ -1,0 +1,122 @@
+package io.hadron.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.hadron.client.Consumer;
+import io.hadron.client.DeliveryBatch;
+import io.hadron.client.Event;
+import io.hadron.client.Outcome;
+import io.hadron.client.Subscription;
+import io.hadron.client.SubscriptionBuilder;
+import io.hadron.client.Transaction;
+import io.hadron.proto.ErrorCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+class FailingHandlersTest extends LocalTest {
+    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Event EVENT = Event.record(null, "v");
+
+    private SubscriptionBuilder group() {
+        hadron.applyYaml("{kind: Group, metadata: {name: g}, spec: {stream: in}}");
+        return hadron.subscription("in").group("g");
+    }
+
+    @Test
+    void aForgottenTransactionReturnsItsCredit() {
+        publish("k", "v");
+        Consumer consumer = group().maxInFlight(1).open();
+        Transaction forgotten = consumer.poll(SOON).begin();
+        await().until(() ->
+                hadron.admin().group("g").partitions().getFirst().counts().locked() == 1);
+        hadron.outcomeOf(forgotten.id());
+        assertThat(consumer.poll(SOON)).isNotNull();
+    }
+
+    @Test
+    void anAckDoesNotOutliveItsFailedTransaction() {
+        publish("k", "v");
+        List<Integer> attempts = new CopyOnWriteArrayList<>();
+        group().handle(order -> {
+            try (Transaction tx = order.begin()) {
+                assertFails(ErrorCode.UNKNOWN_STREAM, () -> tx.publish("missing", EVENT));
+            }
+            attempts.add(order.attempt());
+            return Outcome.ack();
+        });
+        await().until(() -> {
+            hadron.advance(Duration.ofSeconds(1));
+            return attempts.contains(2);
+        });
+    }
+
+    @Test
+    void retriesComeAlone() {
+        List.of("a", "b", "c").forEach(value -> publish("k", value));
+        try (Consumer first = group().open()) {
+            for (int taken = 0; taken < 3; ) {
+                DeliveryBatch batch = first.pollBatch(10, SOON);
+                taken += batch.size();
+                batch.forEach(message -> message.nack(Duration.ofMillis(1)));
+            }
+        }
+        hadron.advance(Duration.ofSeconds(1));
+        assertThat(group().open().pollBatch(10, SOON).size()).isEqualTo(1);
+    }
+
+    @Test
+    void aClosingResponderGetsNothingNewAndStillReplies() throws InterruptedException {
+        CountDownLatch busy = new CountDownLatch(1);
+        CountDownLatch wake = new CountDownLatch(1);
+        Subscription responder =
+                hadron.topics()
+                        .respond(
+                                "price",
+                                _ -> {
+                                    busy.countDown();
+                                    wake.await();
+                                    return EVENT;
+                                });
+        var running = hadron.topics().requestAsync("price", EVENT, Duration.ofMinutes(1));
+        busy.await();
+        Thread closing = Thread.ofPlatform().start(responder::close);
+        await().until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        try {
+            assertFails(
+                    ErrorCode.NO_RESPONDER, () -> hadron.topics().request("price", EVENT, SOON));
+        } finally {
+            wake.countDown();
+        }
+        closing.join();
+        assertThat(running.join().valueText()).isEqualTo("v");
+    }
+
+    @Test
+    void anExpiredRequestIsSkipped() {
+        CountDownLatch wake = new CountDownLatch(1);
+        List<String> served = new CopyOnWriteArrayList<>();
+        hadron.topics()
+                .respond(
+                        "price",
+                        request -> {
+                            wake.await();
+                            served.add(request.valueText());
+                            return EVENT;
+                        });
+        var _ = hadron.topics().requestAsync("price", EVENT, SOON);
+        var _ =
+                hadron.topics()
+                        .requestAsync("price", Event.record(null, "late"), Duration.ofMillis(1));
+        hadron.settle();
+        assertFails(
+                ErrorCode.TIMEOUT,
+                () -> hadron.topics().request("price", EVENT, Duration.ofMillis(100)));
+        wake.countDown();
+        hadron.topics().request("price", EVENT);
+        assertThat(served).doesNotContain("late");
+    }
+}
