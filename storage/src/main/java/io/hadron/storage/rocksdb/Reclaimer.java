@@ -109,6 +109,10 @@ final class Reclaimer {
         this.faults = faults;
         this.thread = new Thread(this::run, "hadron-storage-reclaim");
         this.thread.setDaemon(true);
+        // The first call creates the native flag. A compaction that began without it cannot be
+        // cancelled.
+        sinking.setCanceled(false);
+        rewriting.setCanceled(false);
     }
 
     void start(CommitWriter deleter, PayloadReclaimer files) {
