@@ -32,7 +32,7 @@ final class SpaceWatch implements StoreObserver {
             case LOW -> LOG.warn("the disk is getting full: {} MiB free", freeBytes >> 20);
             case FULL ->
                     LOG.error(
-                            "the disk is full: {} MiB free; producers are refused",
+                            "the disk is full: {} MiB free; producers are refused, and copies on this node fall behind",
                             freeBytes >> 20);
         }
         partitions.all().forEach(this::tell);
