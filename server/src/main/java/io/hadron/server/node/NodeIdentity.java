@@ -58,6 +58,10 @@ record NodeIdentity(UUID cluster, int node, String name, @Nullable First first) 
     private static final String FILE = "node.properties";
     private static final int FIRST_NODE = 1;
 
+    /** Names that file systems and file managers put into an empty directory. */
+    private static final String LEFT_BY_SYSTEMS =
+            "lost\\+found|\\.DS_Store|\\.snapshots?|\\.zfs|\\.nfs.*|\\.(git)?keep";
+
     NodeId self() {
         return new NodeId(node);
     }
@@ -116,7 +120,7 @@ record NodeIdentity(UUID cluster, int node, String name, @Nullable First first) 
         }
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(data)) {
             for (Path entry : entries) {
-                if (!entry.getFileName().toString().equals("lost+found")) {
+                if (!entry.getFileName().toString().matches(LEFT_BY_SYSTEMS)) {
                     return false;
                 }
             }

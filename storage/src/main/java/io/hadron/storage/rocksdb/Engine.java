@@ -132,8 +132,8 @@ final class Engine implements AutoCloseable {
      */
     static long lastWholeChange(StoreFiles files) {
         try {
-            return readOnly(files, RocksDB::getLatestSequenceNumber);
-        } catch (RocksDBException e) {
+            return readOnly(files, Past.TORN, (db, families) -> db.getLatestSequenceNumber());
+        } catch (RocksDBException | IOException e) {
             log.warn(
                     "the database cannot even be opened up to the tear in its write-ahead log: {}",
                     e.getMessage());
@@ -145,19 +145,53 @@ final class Engine implements AutoCloseable {
      * Finds the number of the oldest file of the write-ahead log with changes that are not in
      * tables. Changes nothing.
      */
-    static long firstNeededLog(StoreFiles files) throws RocksDBException {
-        return readOnly(files, db -> db.getLongProperty("rocksdb.min-log-number-to-keep"));
+    static long firstNeededLog(StoreFiles files) throws RocksDBException, IOException {
+        return readOnly(
+                files,
+                Past.TORN,
+                (db, families) -> db.getLongProperty("rocksdb.min-log-number-to-keep"));
+    }
+
+    /**
+     * Recovers the database in memory, and checks its payload files and the bounds of its logs.
+     * Changes nothing.
+     *
+     * @return the last change that {@link #open} will find
+     */
+    static long rehearse(StoreFiles files, PayloadPolicy policy, Past past)
+            throws RocksDBException, IOException {
+        return readOnly(
+                files,
+                past,
+                (db, families) -> {
+                    PayloadTable table = new PayloadTable(db, families.getFirst());
+                    try (NativeScope scope = new NativeScope();
+                            PayloadFiles payloads =
+                                    PayloadFiles.recover(files.payloads(), table, policy, false)) {
+                        Cache unused = scope.own(new LRUCache(0));
+                        LogTable.recover(new Engine(scope, families, db, unused, payloads, null));
+                    }
+                    return db.getLatestSequenceNumber();
+                });
+    }
+
+    private static WALRecoveryMode recoveryMode(Past past) {
+        return past == Past.TORN
+                ? WALRecoveryMode.PointInTimeRecovery
+                : WALRecoveryMode.TolerateCorruptedTailRecords;
     }
 
     private interface Question {
-        long ask(RocksDB db) throws RocksDBException;
+        long ask(RocksDB db, List<ColumnFamilyHandle> families)
+                throws RocksDBException, IOException;
     }
 
-    private static long readOnly(StoreFiles files, Question question) throws RocksDBException {
+    private static long readOnly(StoreFiles files, Past past, Question question)
+            throws RocksDBException, IOException {
         NativeLibrary.load();
         try (NativeScope scope = new NativeScope()) {
             DBOptions options = scope.own(trackingLogs());
-            options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
+            options.setWalRecoveryMode(recoveryMode(past))
                     .setMaxOpenFiles(512)
                     .setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
             List<ColumnFamilyDescriptor> described = new ArrayList<>();
@@ -171,7 +205,7 @@ final class Engine implements AutoCloseable {
                             RocksDB.openReadOnly(
                                     options, files.database().toString(), described, handles));
             handles.forEach(scope::own);
-            return question.ask(db);
+            return question.ask(db, handles);
         }
     }
 
@@ -279,10 +313,7 @@ final class Engine implements AutoCloseable {
                 .setCreateMissingColumnFamilies(create)
                 .setErrorIfExists(create)
                 .setParanoidChecks(true)
-                .setWalRecoveryMode(
-                        past == Past.TORN
-                                ? WALRecoveryMode.PointInTimeRecovery
-                                : WALRecoveryMode.TolerateCorruptedTailRecords)
+                .setWalRecoveryMode(recoveryMode(past))
                 .setManualWalFlush(false)
                 .setRecycleLogFileNum(0)
                 .setMaxTotalWalSize(Math.max(2 * config.memory().memtables(), 8 * MIB))

@@ -62,6 +62,25 @@ record LogCheck(Engine.Past past, boolean machineDied, LogTail.@Nullable Gap gap
         return tail.whole() >= synced || Engine.lastWholeChange(files) >= synced;
     }
 
+    /** Returns true if the log goes on after missing changes. */
+    boolean afterGap() {
+        return gap != null;
+    }
+
+    /** Keeps the files of a log that has lost changes: whole batches may follow the loss. */
+    void keepLog(StoreFiles files, SetAside aside) throws IOException {
+        if (!machineDied) {
+            return;
+        }
+        for (Path file : LogTail.files(files.database())) {
+            if (gap == null) {
+                aside.keep(file);
+            } else {
+                aside.copy(file); // a link would be cut together with the file
+            }
+        }
+    }
+
     /** Removes the changes after the gap, the newest first, so that a crash leaves no other gap. */
     void endAtGap() throws IOException {
         if (gap == null) {

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogTail {
     private static final String SUFFIX = ".log";
+    private static final Pattern NAME = Pattern.compile("[0-9]{6,18}\\.log");
     static final int BLOCK = 32 << 10;
     private static final int HEADER = 7;
     private static final int BATCH_HEADER = 12;
@@ -103,7 +105,8 @@ final class LogTail {
             return List.of();
         }
         try (Stream<Path> files = Files.list(database)) {
-            return files.filter(file -> file.toString().endsWith(SUFFIX))
+            return files.filter(file -> NAME.matcher(file.getFileName().toString()).matches())
+                    .filter(file -> !Files.isDirectory(file))
                     .sorted(Comparator.comparingLong(LogTail::number))
                     .toList();
         } catch (UncheckedIOException e) {

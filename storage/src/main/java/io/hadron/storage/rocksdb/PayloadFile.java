@@ -18,7 +18,7 @@ record PayloadFile(long number, long end) {
     /** The number in the name of a payload file, or -1 for other files. */
     static long number(Path file) {
         String name = String.valueOf(file.getFileName());
-        if (!name.endsWith(SUFFIX)) {
+        if (!name.matches("[0-9a-f]{16}\\.payload")) {
             return -1;
         }
         try {

@@ -94,7 +94,8 @@ final class PayloadFiles implements AutoCloseable {
             return List.of();
         }
         try (Stream<Path> files = Files.list(dir)) {
-            return files.filter(file -> PayloadFile.number(file) >= 0).toList();
+            return files.filter(file -> PayloadFile.number(file) >= 0 && !Files.isDirectory(file))
+                    .toList();
         }
     }
 
@@ -103,11 +104,16 @@ final class PayloadFiles implements AutoCloseable {
      * write.
      */
     void deleteOrphans() throws IOException {
-        for (Path path : list()) {
-            if (!sealed.containsKey(PayloadFile.number(path))) {
-                Files.delete(path);
-            }
+        for (Path path : orphans()) {
+            Files.delete(path);
         }
+    }
+
+    /** The files without pointers. Valid only before the first write. */
+    List<Path> orphans() throws IOException {
+        return list().stream()
+                .filter(path -> !sealed.containsKey(PayloadFile.number(path)))
+                .toList();
     }
 
     /**

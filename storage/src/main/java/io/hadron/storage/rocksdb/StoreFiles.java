@@ -42,9 +42,13 @@ record StoreFiles(Path dir) {
             return true;
         }
         try (Stream<Path> files = Files.list(dir)) {
-            return files.noneMatch(file ->
-                    !file.equals(lock()) && !file.getFileName().toString().equals("lost+found"));
+            return files.noneMatch(
+                    file -> !file.equals(lock()) && !isForeign(file.getFileName().toString()));
         }
+    }
+
+    private static boolean isForeign(String name) {
+        return name.equals("lost+found") || name.startsWith(".");
     }
 
     static boolean deleteDurably(Path file) throws IOException {

@@ -11,6 +11,7 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,16 @@ final class StoreOpener {
     StoreOpening open(FatalStorageHandler fatal, StoreObserver observer) {
         StoreLock lock = null;
         StoreOpening opening = null;
+        try {
+            NativeLibrary.load();
+        } catch (UnsatisfiedLinkError e) {
+            return new StoreOpening.Unusable(
+                    "RocksDB's library cannot be loaded ("
+                            + e.getMessage()
+                            + "). If "
+                            + System.getProperty("java.io.tmpdir")
+                            + " is mounted noexec, name a directory that allows programs: HADRON_JVM_OPTS=-Djava.io.tmpdir=DIR");
+        }
         try {
             if (files.isEmpty() && request.absence() == OpenRequest.Absence.REFUSE) {
                 return new StoreOpening.EmptyWhereExpected(config.dir());
@@ -158,6 +169,17 @@ final class StoreOpener {
             return new StoreOpening.Damaged(
                     "the database does not open: changes are missing or damaged in the middle of its write-ahead log");
         }
+        // A real opening deletes the write-ahead log, so the decision must come before it.
+        long found =
+                Engine.rehearse(
+                        files, payloads, check.afterGap() ? Engine.Past.TORN : check.past());
+        refused = stop.seenFrom(found, check.machineDied()).missing(found);
+        if (refused != null) {
+            return refused;
+        }
+        makeRoomForRecovery();
+        SetAside aside = new SetAside(files);
+        check.keepLog(files, aside);
         if (check.machineDied()) {
             // Opening removes the tear, which is the proof of the crash. If this start also
             // crashes, the changed boot id still shows that the machine went down.
@@ -165,7 +187,6 @@ final class StoreOpener {
                     .write(files.identity());
         }
         check.endAtGap();
-        makeRoomForRecovery();
         Engine engine = Engine.open(files, config, payloads, check.past());
         RocksStore store = null;
         try {
@@ -178,6 +199,11 @@ final class StoreOpener {
             boolean amnesia = stop.how() == PastStop.How.AMNESIA;
             if (amnesia) {
                 stop.warnOfUnsynced(recovered);
+            }
+            if (amnesia || stop.how() == PastStop.How.MACHINE_CRASH) {
+                for (Path orphan : engine.payloads().orphans()) {
+                    aside.keep(orphan);
+                }
             }
             StoreIdentity identity = amnesia ? nextIncarnation(known.identity()) : known.identity();
             Witness witness = takeOver(identity, testimony.turn(), recovered);
