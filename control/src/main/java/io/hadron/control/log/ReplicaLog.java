@@ -17,7 +17,6 @@ import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.core.replication.ReplicationMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.RecordBatchLayout;
-import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -184,38 +183,15 @@ public final class ReplicaLog {
         incoming.take(checked);
         try {
             if (!closed && !damage.isMuteIn(message.term()) && incoming.isComplete(from)) {
-                step(new ReplicationInput.Received(from, withinDisk(message, checked)));
+                PeerMessage taken =
+                        cached
+                                ? FullDisk.admit(message, checked, shard.store(), endOffset())
+                                : message;
+                step(new ReplicationInput.Received(from, taken));
             }
         } finally {
             incoming.release();
         }
-    }
-
-    /**
-     * Leaves out a partition's records while the disk is full; the leader sends them again. Commit
-     * and low mark still arrive, so that retention can make room.
-     */
-    private PeerMessage withinDisk(PeerMessage message, Beside checked) {
-        if (!cached
-                || !(message instanceof PeerMessage.Entries e)
-                || shard.store().health().space() != SpaceState.FULL
-                || !(checked instanceof Beside.Records records)
-                || records.batches().stream().allMatch(StoredBatch::control)) {
-            return message;
-        }
-        if (e.base() > machine.endOffset()) {
-            // Entries that do not fit would make the leader begin again at once.
-            return new PeerMessage.CommitNotice(e.term(), e.committedEnd(), e.lowMark());
-        }
-        return new PeerMessage.Entries(
-                e.term(),
-                e.session(),
-                e.prevTerm(),
-                e.prevTerm(),
-                e.base(),
-                e.base(),
-                e.committedEnd(),
-                e.lowMark());
     }
 
     /** Another replica confirms the number of state parts that it has received. */
