@@ -1,5 +1,7 @@
 package io.hadron.core.pipeline;
 
+import java.util.List;
+
 /**
  * A task at a worker. It counts only while its run still names it. Offers end with the leader's
  * term.
@@ -13,6 +15,9 @@ final class Offer {
 
     /** The end of the attempt's time limit; 0 until the worker takes the task. */
     long deadlineMs;
+
+    /** The workers that have lost this task because they did not take it. */
+    List<Worker> passed = List.of();
 
     Offer(long token, Worker worker, StageRun run, long offeredMs, long bytes) {
         this.token = token;

@@ -32,11 +32,10 @@ final class StageRun {
     /** The outputs of a stage that is done. */
     Result @Nullable [] results;
 
-    /** The leader's open offer. Like the two flags, it is not part of the stored state. */
+    /** The leader's open offer. Like the flag, it is not part of the stored state. */
     @Nullable Offer offer;
 
     boolean offeredBefore;
-    boolean stolen;
 
     /** One output: its place in the stream, and its bytes if a later stage needs them. */
     static final class Result {

@@ -15,7 +15,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +41,9 @@ public final class TaskDesk {
     private static final long STEAL_MS = 2_000;
 
     private static final long STEAL_CHECK_MS = 500;
+
+    /** A worker asks before it begins a task that it has held for this long. */
+    private static final long ASKS_AFTER_MS = 500;
 
     private final PipelineState state;
     private final OpenRecord record;
@@ -145,7 +147,7 @@ public final class TaskDesk {
                 return;
             }
             queue.promote(now);
-            steal(crew, queue, now);
+            steal(crew, queue, now, tasks);
             Worker worker;
             for (int left = share;
                     left > 0
@@ -199,37 +201,50 @@ public final class TaskDesk {
     }
 
     /**
-     * Takes old offers from busy workers for an idle one. A task is stolen soon only once, so that
-     * two busy workers cannot pass it back and forth.
+     * Moves old offers from busy workers to idle ones. A worker that looks idle may be busy with
+     * another partition, so a task moves on until it is taken. It visits each worker once within
+     * its time limit, so that busy workers cannot pass it back and forth.
      */
-    private void steal(Crew crew, StageQueue queue, long now) {
+    private void steal(Crew crew, StageQueue queue, long now, List<Task> tasks) {
         if (crew.workers.size() < 2 || !queue.due.isEmpty()) {
             return;
         }
-        for (Iterator<Offer> offers = crew.untaken.iterator(); offers.hasNext(); ) {
-            Offer offer = offers.next();
-            long age = now - offer.offeredMs;
-            if (age < STEAL_MS) {
-                return;
-            }
-            boolean overdue = !offer.run.stolen || age >= offer.run.spec().timeout().toMillis();
-            if (!offer.isLive()) {
-                offers.remove();
-            } else if (overdue
-                    && crew.workers.stream()
-                            .anyMatch(other -> other.held.isEmpty() && other.hasRoom())) {
-                offers.remove();
-                offer.run.stolen = true;
-                requeue(offer);
-                queue.promote(now);
-                // The idle workers come first.
-                List<Worker> busy =
-                        crew.workers.stream().filter(other -> !other.held.isEmpty()).toList();
-                crew.workers.removeAll(busy);
-                crew.workers.addAll(busy);
-                return;
+        List<Worker> idle = new ArrayList<>();
+        for (Worker worker : crew.workers) {
+            if (worker.held.isEmpty() && worker.hasRoom()) {
+                idle.add(worker);
             }
         }
+        for (Offer offer : idle.isEmpty() ? List.<Offer>of() : oldOffers(crew, now)) {
+            boolean again = now - offer.offeredMs >= offer.run.spec().timeout().toMillis();
+            List<Worker> passed = new ArrayList<>(again ? List.of() : offer.passed);
+            Worker next =
+                    idle.stream().filter(other -> !passed.contains(other)).findFirst().orElse(null);
+            if (next != null) {
+                idle.remove(next);
+                crew.untaken.remove(offer);
+                passed.add(offer.worker);
+                tasks.add(offer(crew, next, offer.run, now));
+                Objects.requireNonNull(offer.run.offer).passed = passed;
+            }
+        }
+    }
+
+    /** A task that has moved needs a confirmed take, so it can safely move again soon. */
+    private List<Offer> oldOffers(Crew crew, long now) {
+        List<Offer> old = new ArrayList<>();
+        for (Offer offer : crew.untaken) {
+            long age = now - offer.offeredMs;
+            if (age < STEAL_CHECK_MS) {
+                break;
+            }
+            if (offer.isLive()
+                    && (age >= STEAL_MS || !offer.passed.isEmpty())
+                    && !state.outputs.holdsBack(offer.run.spec())) {
+                old.add(offer);
+            }
+        }
+        return old;
     }
 
     private static void requeue(Offer offer) {
@@ -250,8 +265,22 @@ public final class TaskDesk {
     /** A task that is live. */
     public record Held(Ref ref, StageSpec spec, long keyHash) {}
 
-    /** Begins the attempt. Returns false if the task is stale. */
+    /**
+     * Begins the attempt. Returns false if the task is stale, or if it has waited at the worker and
+     * its pipeline is paused. The task then goes back without an attempt.
+     */
     public boolean take(Worker worker, long token, long driverMs) {
+        Offer offer = worker.pipeline.paused ? live(worker, token) : null;
+        if (offer != null
+                && offer.deadlineMs == 0
+                && clock.advance(driverMs) - offer.offeredMs >= ASKS_AFTER_MS) {
+            crew(worker).untaken.remove(offer);
+            requeue(offer);
+        }
+        return begin(worker, token, driverMs);
+    }
+
+    private boolean begin(Worker worker, long token, long driverMs) {
         Offer offer = live(worker, token);
         if (offer != null && offer.deadlineMs == 0) {
             long now = clock.advance(driverMs);
@@ -267,7 +296,7 @@ public final class TaskDesk {
      * Gives the attempt at least this much time from now on. Returns false if the task is stale.
      */
     public boolean extend(Worker worker, long token, long moreMs, long driverMs) {
-        Offer offer = take(worker, token, driverMs) ? live(worker, token) : null;
+        Offer offer = begin(worker, token, driverMs) ? live(worker, token) : null;
         if (offer != null) {
             long more = Math.clamp(moreMs, 0, StageSpec.MAX_TIMEOUT.toMillis());
             limit(offer, Math.max(offer.deadlineMs, clock.advance(driverMs) + more));
@@ -364,7 +393,7 @@ public final class TaskDesk {
 
     /** Ends an offer. Returns it as taken, or null if it is stale. */
     private @Nullable Offer finish(Worker worker, long token, long driverMs) {
-        Offer offer = take(worker, token, driverMs) ? live(worker, token) : null;
+        Offer offer = begin(worker, token, driverMs) ? live(worker, token) : null;
         release(worker, token);
         return offer;
     }

@@ -94,6 +94,32 @@ class PipelineMachineTest {
     }
 
     @Test
+    void aTaskMovesOnUntilAWorkerTakesIt() {
+        rig.join("a", 1);
+        rig.start(0);
+        assertThat(rig.offer()).hasSize(1);
+        for (int i = 0; i < 3; i++) {
+            Worker later = rig.join("a", 1);
+            rig.now += i == 0 ? 2_000 : 500;
+            assertThat(rig.offer())
+                    .extracting(Task::worker, Task::attempt)
+                    .containsExactly(tuple(later, 1));
+        }
+    }
+
+    @Test
+    void aTaskThatWaitsAtAWorkerDoesNotBeginInAPause() {
+        Worker worker = rig.join("a", 5);
+        rig.start(0);
+        Task held = rig.offer().getFirst();
+        rig.machine.pause(Rig.ID, true);
+        rig.now += 500;
+        assertThat(rig.machine.desk().take(worker, held.token(), rig.now)).isFalse();
+        rig.machine.pause(Rig.ID, false);
+        assertThat(rig.offer()).extracting(Task::attempt).containsExactly(1);
+    }
+
+    @Test
     void aCompletionAfterTheTimeLimitHasNoOutputs() {
         rig.join("a", 5);
         rig.start(0);
