@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,6 +39,8 @@ final class RunningWorker implements StageWorker {
     private static final long ABSENT_MS = 1_000;
     private static final long HANDLERS_SECONDS = 60;
     private static final long CLOSE_SECONDS = 10;
+    private static final long WATCH_MS = 250;
+    private static final long QUIET_SECONDS = 2;
 
     private final StageSettings settings;
     private final Lane lane;
@@ -49,6 +53,7 @@ final class RunningWorker implements StageWorker {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final List<StageChannel> channels = new ArrayList<>();
+    private final Set<TimedTask> running = ConcurrentHashMap.newKeySet();
     private final Runnable learn = this::learn;
     private @Nullable PipelineHead head;
     private @Nullable HadronException lastError;
@@ -80,6 +85,7 @@ final class RunningWorker implements StageWorker {
     /** Returns a future that completes when the first partition serves the worker. Any thread. */
     CompletableFuture<Void> start() {
         lane.loop().execute(this::refresh);
+        lane.loop().execute(this::watch);
         if (!lane.options().lazy()) {
             lane.later(
                     lane.options().requestTimeout().toMillis(),
@@ -94,6 +100,28 @@ final class RunningWorker implements StageWorker {
                                                                     + settings))));
         }
         return started;
+    }
+
+    /** Interrupts the handlers that have overrun their time, so that other tasks go on. */
+    private void watch() {
+        for (TimedTask task : running) {
+            if (task.interruptIfLate()) {
+                settings.reports()
+                        .report(
+                                "attempt "
+                                        + task.attempt()
+                                        + " at "
+                                        + settings
+                                        + " for "
+                                        + task.instance(),
+                                Failures.of(
+                                        ErrorCode.STALE_DELIVERY,
+                                        "the handler has overrun its time limit and is interrupted; it counts against maxInFlight until it returns"));
+            }
+        }
+        if (!ended.isDone()) {
+            lane.later(WATCH_MS, this::watch);
+        }
     }
 
     private void refresh() {
@@ -244,9 +272,11 @@ final class RunningWorker implements StageWorker {
             return;
         }
         StageOutcome outcome;
+        TimedTask timed = new TimedTask(task);
+        running.add(timed);
         inHandler.set(true);
         try {
-            outcome = Objects.requireNonNull(handler.handle(task), "the handler returned null");
+            outcome = Objects.requireNonNull(handler.handle(timed), "the handler returned null");
         } catch (Throwable e) { // whatever a handler throws, its attempt must end
             settings.reports()
                     .report(
@@ -263,6 +293,8 @@ final class RunningWorker implements StageWorker {
                                     ? e.getClass().getName()
                                     : e.getClass().getSimpleName() + ": " + e.getMessage());
         } finally {
+            timed.returned();
+            running.remove(timed);
             inHandler.remove();
         }
         task.end(outcome);
@@ -300,7 +332,15 @@ final class RunningWorker implements StageWorker {
             List<Runnable> waiting = new ArrayList<>();
             handlers.getQueue().drainTo(waiting);
             waiting.forEach(Runnable::run); // each gives its task back
-            if (!handlers.awaitTermination(HANDLERS_SECONDS, TimeUnit.SECONDS)) {
+            if (!handlers.awaitTermination(QUIET_SECONDS, TimeUnit.SECONDS)) {
+                lane.notices()
+                        .tell(
+                                "closing the worker of "
+                                        + settings
+                                        + " waits for running handlers: "
+                                        + running.size());
+            }
+            if (!handlers.awaitTermination(HANDLERS_SECONDS - QUIET_SECONDS, TimeUnit.SECONDS)) {
                 handlers.shutdownNow();
             }
             CompletableFuture.supplyAsync(

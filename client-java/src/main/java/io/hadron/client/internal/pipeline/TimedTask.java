@@ -1,0 +1,97 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.Message;
+import io.hadron.client.StageTask;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** A task in its handler, with the worker's side of the time limit. Thread-safe. */
+final class TimedTask implements StageTask {
+    /** The leader ends the attempt first, so that the timeline names the limit as the cause. */
+    private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long LONGEST_NANOS = TimeUnit.DAYS.toNanos(7);
+
+    private final StageTask task;
+    private final Thread handler = Thread.currentThread();
+    private final long sinceNanos = System.nanoTime();
+    private long limitNanos;
+    private boolean over;
+
+    /** Begins the time limit. Call it on the handler's thread. */
+    TimedTask(StageTask task) {
+        this.task = task;
+        this.limitNanos = task.timeout().toNanos();
+    }
+
+    /** Interrupts the handler once if its time is over. Returns true if this call did so. */
+    synchronized boolean interruptIfLate() {
+        if (over || System.nanoTime() - sinceNanos < limitNanos + SLACK_NANOS) {
+            return false;
+        }
+        over = true;
+        handler.interrupt();
+        return true;
+    }
+
+    /** The handler has returned. Its thread gets no interrupt from now on. */
+    synchronized void returned() {
+        over = true;
+    }
+
+    @Override
+    public void extend(Duration time) {
+        task.extend(time);
+        long more = Math.min(TimeUnit.NANOSECONDS.convert(time), LONGEST_NANOS);
+        synchronized (this) {
+            limitNanos = Math.max(limitNanos, System.nanoTime() - sinceNanos + more);
+        }
+    }
+
+    @Override
+    public String pipeline() {
+        return task.pipeline();
+    }
+
+    @Override
+    public String stage() {
+        return task.stage();
+    }
+
+    @Override
+    public String instance() {
+        return task.instance();
+    }
+
+    @Override
+    public int attempt() {
+        return task.attempt();
+    }
+
+    @Override
+    public String idempotencyKey() {
+        return task.idempotencyKey();
+    }
+
+    @Override
+    public Message root() {
+        return task.root();
+    }
+
+    @Override
+    public Map<String, Message> inputs() {
+        return task.inputs();
+    }
+
+    @Override
+    public List<String> outputs() {
+        return task.outputs();
+    }
+
+    @Override
+    public Duration timeout() {
+        return task.timeout();
+    }
+}
