@@ -13,7 +13,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Program implements AutoCloseable {
     private static final int MAX_LINE_BYTES = 32 << 20;
     private static final long LAST_WORDS_MS = 500;
+    private static final long TERM_SECONDS = 5;
 
     private final Process process;
     private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(16);
@@ -32,6 +35,8 @@ public final class Program implements AutoCloseable {
     private final Thread output;
     private final Thread errors;
     private volatile String lastError = "";
+    private volatile @Nullable String unreadable;
+    private volatile boolean stopped;
 
     /**
      * @param say receives the lines of the program's standard error
@@ -54,11 +59,11 @@ public final class Program implements AutoCloseable {
                                             .toString()));
                 }
             } catch (IOException e) {
-                lastError =
+                unreadable =
                         e instanceof CharacterCodingException
                                 ? "its output is not UTF-8"
                                 : "its output cannot be read: " + e.getMessage();
-                kill();
+                stop();
             }
             lines.put(Optional.empty());
         } catch (InterruptedException e) {
@@ -74,7 +79,7 @@ public final class Program implements AutoCloseable {
                 lastError = text.isBlank() ? lastError : text.strip();
             }
         } catch (IOException e) {
-            kill();
+            stop();
         }
     }
 
@@ -104,6 +109,10 @@ public final class Program implements AutoCloseable {
         return line.orElse(null);
     }
 
+    boolean hasLine() {
+        return lines.stream().anyMatch(line -> line.isPresent() && !line.get().isBlank());
+    }
+
     /** Tells whether the program runs and has printed nothing that nobody asked for. */
     boolean isIdle() {
         lines.removeIf(line -> line.isPresent() && line.get().isBlank());
@@ -120,6 +129,9 @@ public final class Program implements AutoCloseable {
             throw new TimeoutException();
         }
         errors.join(LAST_WORDS_MS);
+        if (unreadable != null || stopped) {
+            return unreadable != null ? unreadable : "the program was stopped before its end";
+        }
         return process.exitValue() == 0
                 ? null
                 : "exit code "
@@ -127,17 +139,35 @@ public final class Program implements AutoCloseable {
                         + (lastError.isEmpty() ? "" : ": " + lastError);
     }
 
-    void kill() {
-        List<ProcessHandle> children =
-                process.isAlive() ? process.descendants().toList() : List.of();
-        process.toHandle().destroyForcibly();
-        children.forEach(ProcessHandle::destroyForcibly);
+    /** Sends SIGTERM to the program and its children, and kills those that outlast five seconds. */
+    synchronized void stop() {
+        if (!process.isAlive()) {
+            return;
+        }
+        stopped = true;
+        List<ProcessHandle> all =
+                Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        all.forEach(ProcessHandle::destroy);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TERM_SECONDS);
+        boolean interrupted = false;
+        while (all.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() - deadline < 0) {
+            interrupted |= Thread.interrupted();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+        all.stream()
+                .filter(ProcessHandle::isAlive)
+                .flatMap(each -> Stream.concat(Stream.of(each), each.descendants()))
+                .toList()
+                .forEach(ProcessHandle::destroyForcibly);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
-    /** Kills the program and its children, if they still run. */
+    /** Stops the program and its children, if they still run. */
     @Override
     public void close() {
-        kill();
+        stop();
         output.interrupt();
         input.shutdownNow();
     }

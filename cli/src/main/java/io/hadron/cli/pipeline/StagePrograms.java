@@ -17,14 +17,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes tasks to the programs of a stage, and reads their results. A program that overruns its
  * time or prints nonsense is killed. Thread-safe.
  */
 final class StagePrograms implements AutoCloseable {
-    /** After a signal, running programs get this long. The process must end within ten seconds. */
-    private static final long GRACE_SECONDS = 5;
+    /** After a signal, running programs get this long before they get SIGTERM. */
+    static final long GRACE_SECONDS = 20;
+
+    /** A program that does not name its first answer must stay quiet for this long after it. */
+    private static final long PROBATION_MS = 500;
 
     /**
      * A program ends a little after its time limit, so that the timeline names the limit as the
@@ -33,34 +37,37 @@ final class StagePrograms implements AutoCloseable {
     private static final Duration SLACK = Duration.ofMillis(250);
 
     private final String command;
-    private final boolean kept;
     private final TaskLines lines;
     private final Consumer<String> say;
-    private final Queue<Program> idle = new ConcurrentLinkedQueue<>();
+    private final Queue<Kept> idle = new ConcurrentLinkedQueue<>();
     private final Set<Program> all = ConcurrentHashMap.newKeySet();
+    private volatile boolean keeps;
+    private volatile boolean named;
 
     /**
      * @param kept whether a program handles many tasks
      */
     StagePrograms(String command, boolean kept, TaskLines lines, Consumer<String> say) {
         this.command = command;
-        this.kept = kept;
+        this.keeps = kept;
         this.lines = lines;
         this.say = say;
     }
 
     StageOutcome handle(StageTask task) throws IOException, InterruptedException {
-        Program program = program();
+        Program known = idleProgram();
+        boolean kept = known != null || keeps;
+        Program program = known != null ? known : start();
         String failure;
         try {
-            StageOutcome outcome = run(program, task);
+            StageOutcome outcome = run(program, task, kept);
             if (kept) {
-                idle.add(program);
+                keep(program, known == null);
                 program = null;
             }
             return outcome;
         } catch (TimeoutException e) {
-            failure = "the program was killed after its time limit";
+            failure = "the program was stopped after its time limit";
         } catch (IllegalArgumentException | HadronException e) {
             failure = String.valueOf(e.getMessage());
         } finally {
@@ -81,21 +88,40 @@ final class StagePrograms implements AutoCloseable {
     /**
      * A kept program with a line too many would answer each task with the result of the one before.
      */
-    private Program program() throws IOException {
-        for (Program known = idle.poll(); known != null; known = idle.poll()) {
-            if (known.isIdle()) {
-                return known;
+    private @Nullable Program idleProgram() throws InterruptedException {
+        for (Kept known = idle.poll(); known != null; known = idle.poll()) {
+            TimeUnit.NANOSECONDS.sleep(known.trustedNanos - System.nanoTime());
+            Program program = known.program;
+            if (keeps && program.isIdle()) {
+                return program;
             }
-            say.accept(
-                    "warning: the program has ended, or printed a line without a task; it is started again");
-            end(known);
+            if (keeps && program.hasLine()) {
+                keeps = false;
+                say.accept(
+                        "warning: the program printed a line without a task, so each task gets a process of its own from now on; print one line for each task");
+            } else if (keeps) {
+                say.accept("warning: the program has ended; it is started again");
+            }
+            end(program);
         }
+        return null;
+    }
+
+    /** An idle program, and the time from which it may get a task. */
+    private record Kept(Program program, long trustedNanos) {}
+
+    private void keep(Program program, boolean first) {
+        long quietMs = first && !named ? PROBATION_MS : 0;
+        idle.add(new Kept(program, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(quietMs)));
+    }
+
+    private Program start() throws IOException {
         Program started = new Program(command, say);
         all.add(started);
         return started;
     }
 
-    private StageOutcome run(Program program, StageTask task)
+    private StageOutcome run(Program program, StageTask task, boolean kept)
             throws InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + task.timeout().plus(SLACK).toNanos();
         program.write((lines.task(task) + "\n").getBytes(StandardCharsets.UTF_8), !kept);
@@ -104,7 +130,7 @@ final class StagePrograms implements AutoCloseable {
             if (line.isBlank()) {
                 continue;
             }
-            TaskLines.Answer answer = TaskLines.answer(line);
+            TaskLines.Answer answer = TaskLines.answer(line, task.idempotencyKey());
             if (answer.extension() != null) {
                 task.extend(answer.extension());
                 Duration more =
@@ -115,6 +141,13 @@ final class StagePrograms implements AutoCloseable {
             } else if (outcome != null) {
                 throw new IllegalArgumentException("the program printed two results");
             } else if (kept) {
+                if (named && !answer.named()) {
+                    throw new IllegalArgumentException(
+                            "the result lacks the idempotencyKey that earlier results had");
+                }
+                if (answer.named()) {
+                    named = true;
+                }
                 return Objects.requireNonNull(answer.outcome());
             } else {
                 outcome = answer.outcome();
@@ -133,10 +166,15 @@ final class StagePrograms implements AutoCloseable {
         program.close();
     }
 
-    /** Kills the programs that still run after some seconds. */
+    /** Stops the programs that still run after the grace. */
     void closeSoon() {
         CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS)
-                .execute(() -> all.forEach(Program::kill));
+                .execute(() ->
+                        all.forEach(program ->
+                                Thread.ofPlatform()
+                                        .daemon()
+                                        .name("program-stop")
+                                        .start(program::stop)));
     }
 
     /** Ends the input of the kept programs, and gives them a moment to finish. */
@@ -151,7 +189,7 @@ final class StagePrograms implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException e) {
-            say.accept("warning: the program does not end with its input, and is killed");
+            say.accept("warning: the program does not end with its input, and is stopped");
         } finally {
             all.forEach(this::end);
         }

@@ -23,13 +23,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskLines {
     private static final List<String> RESULTS =
-            List.of("outputs", "notices", "retryAfter", "reject", "reason", "extend");
+            List.of(
+                    "outputs",
+                    "notices",
+                    "retryAfter",
+                    "reject",
+                    "reason",
+                    "extend",
+                    "idempotencyKey");
     private static final int SHOWN = 80;
 
     private final RecordJson records;
 
     /** A line of the program: either more time, or its result. */
-    record Answer(@Nullable Duration extension, @Nullable StageOutcome outcome) {}
+    record Answer(@Nullable Duration extension, @Nullable StageOutcome outcome, boolean named) {}
 
     TaskLines(boolean jsonValues) {
         this.records = new RecordJson(jsonValues);
@@ -49,7 +56,10 @@ final class TaskLines {
         return Json.compact(node);
     }
 
-    static Answer answer(String line) {
+    /**
+     * @param key the idempotency key of the task that the line must answer
+     */
+    static Answer answer(String line, String key) {
         JsonNode node = parse(line.startsWith("\uFEFF") ? line.substring(1) : line);
         node.fieldNames()
                 .forEachRemaining(name -> {
@@ -65,21 +75,29 @@ final class TaskLines {
             throw new IllegalArgumentException(
                     "a line has only one of outputs, retryAfter, reject and extend");
         }
+        if (node.has("idempotencyKey") && !key.equals(Json.text(node, "idempotencyKey"))) {
+            throw new IllegalArgumentException("the program's answer names another task");
+        }
+        if (node.hasNonNull("reason")
+                && Stream.of("outputs", "notices", "retryAfter", "reject", "extend")
+                        .noneMatch(node::has)) {
+            throw new IllegalArgumentException("a reason needs retryAfter or reject beside it");
+        }
         if (node.has("extend")) {
-            return new Answer(DurationText.parse(node.path("extend").asText()), null);
+            return new Answer(DurationText.parse(node.path("extend").asText()), null, false);
         }
         if (node.has("retryAfter")) {
             return new Answer(
                     null,
                     new StageOutcome.RetryLater(
                             DurationText.parse(node.path("retryAfter").asText()),
-                            node.path("reason").asText("the program asked for a retry")));
+                            node.path("reason").asText("the program asked for a retry")),
+                    node.has("idempotencyKey"));
         }
         return new Answer(
                 null,
-                node.has("reject")
-                        ? StageOutcome.reject(node.path("reject").asText())
-                        : done(node));
+                node.has("reject") ? StageOutcome.reject(node.path("reject").asText()) : done(node),
+                node.has("idempotencyKey"));
     }
 
     private static JsonNode parse(String line) {

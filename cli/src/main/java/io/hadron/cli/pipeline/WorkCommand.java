@@ -65,7 +65,7 @@ final class WorkCommand extends PipelineCommand.OfPipeline {
         }
         AtomicLong begun = new AtomicLong();
         CompletableFuture<StageWorker> started = new CompletableFuture<>();
-        try (StopSignal stop = new StopSignal();
+        try (StopSignal stop = new StopSignal(StagePrograms.GRACE_SECONDS + 15);
                 StagePrograms programs =
                         new StagePrograms(command, lines, new TaskLines(jsonValues), session::say);
                 StageWorker running =
@@ -89,6 +89,10 @@ final class WorkCommand extends PipelineCommand.OfPipeline {
                 if (!stop.stopped()) {
                     Thread.currentThread().interrupt();
                 }
+                session.say(
+                        "Stopping: running programs get "
+                                + StagePrograms.GRACE_SECONDS
+                                + " s, then SIGTERM.");
                 programs.closeSoon();
             }
         }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Turns SIGINT and SIGTERM into an orderly end with exit code 0: interrupts the working thread,
- * then waits up to ten seconds for {@link #close} before the process exits.
+ * then waits for a limited time for {@link #close} before the process exits.
  */
 public final class StopSignal implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 10;
@@ -13,9 +13,15 @@ public final class StopSignal implements AutoCloseable {
     private final CountDownLatch done = new CountDownLatch(1);
     private final Thread worker = Thread.currentThread();
     private final Thread hook = new Thread(this::onSignal, "stop-signal");
+    private final long patienceSeconds;
     private volatile boolean stopped;
 
     public StopSignal() {
+        this(PATIENCE_SECONDS);
+    }
+
+    public StopSignal(long patienceSeconds) {
+        this.patienceSeconds = patienceSeconds;
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
@@ -29,7 +35,7 @@ public final class StopSignal implements AutoCloseable {
         worker.interrupt();
         boolean tidy = false;
         try {
-            tidy = done.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            tidy = done.await(patienceSeconds, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
