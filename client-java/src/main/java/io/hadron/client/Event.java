@@ -37,11 +37,14 @@ public final class Event {
                     "datacontenttype",
                     "data");
 
+    private static final long FIRST_SECOND = -62_167_219_200L; // 0000-01-01T00:00:00Z
+    private static final long LAST_SECOND = 253_402_300_799L; // 9999-12-31T23:59:59Z
+
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
     private final List<RecordHeader> headers;
     private final @Nullable Attributes attributes;
-    private final long timestamp;
+    private final Times times;
     private final int partition;
 
     record Attributes(
@@ -51,18 +54,30 @@ public final class Event {
             @Nullable String subject,
             @Nullable String contentType) {}
 
+    /** The delay is that of {@link #deliverAfter}, or null. */
+    private record Times(long timestamp, @Nullable Duration delay) {
+        static final Times UNSET = new Times(NOW, null);
+
+        /** Returns the times of an event whose header of this name has changed. */
+        Times after(String header) {
+            return delay != null && header.equals(ReservedHeaders.DELIVER_AT)
+                    ? new Times(timestamp, null)
+                    : this;
+        }
+    }
+
     private Event(
             byte @Nullable [] key,
             byte @Nullable [] value,
             List<RecordHeader> headers,
             @Nullable Attributes attributes,
-            long timestamp,
+            Times times,
             int partition) {
         this.key = key;
         this.value = value;
         this.headers = headers;
         this.attributes = attributes;
-        this.timestamp = timestamp;
+        this.times = times;
         this.partition = partition;
     }
 
@@ -74,13 +89,13 @@ public final class Event {
      */
     public static Event ofType(String type, String json) {
         Attributes attributes = new Attributes(type, null, null, null, "application/json");
-        return new Event(null, utf8(json), List.of(), attributes, NOW, ANY_PARTITION);
+        return new Event(null, utf8(json), List.of(), attributes, Times.UNSET, ANY_PARTITION);
     }
 
     /** Creates a CloudEvent with data of any format. Name the format with {@link #contentType}. */
     public static Event ofType(String type, byte[] data) {
         Attributes attributes = new Attributes(type, null, null, null, null);
-        return new Event(null, data, List.of(), attributes, NOW, ANY_PARTITION);
+        return new Event(null, data, List.of(), attributes, Times.UNSET, ANY_PARTITION);
     }
 
     /**
@@ -112,7 +127,7 @@ public final class Event {
      * value as the deletion of the key.
      */
     public static Event record(byte @Nullable [] key, byte @Nullable [] value) {
-        return new Event(key, value, List.of(), null, NOW, ANY_PARTITION);
+        return new Event(key, value, List.of(), null, Times.UNSET, ANY_PARTITION);
     }
 
     /** Creates a plain record of UTF-8 text. */
@@ -130,7 +145,7 @@ public final class Event {
 
     /** Sets the key as bytes; null = no key. */
     public Event key(byte @Nullable [] bytes) {
-        return new Event(bytes, value, headers, attributes, timestamp, partition);
+        return new Event(bytes, value, headers, attributes, times, partition);
     }
 
     /**
@@ -166,7 +181,8 @@ public final class Event {
      */
     public Event deliverAfter(Duration delay) {
         Checks.that(!delay.isNegative(), "delay is negative: " + delay);
-        return deliverAt(Instant.now().plus(delay));
+        List<RecordHeader> due = deliverAt(Instant.now().plus(delay)).headers;
+        return new Event(key, value, due, attributes, new Times(timestamp(), delay), partition);
     }
 
     private Event replacingHeader(String name, String text) {
@@ -177,11 +193,12 @@ public final class Event {
             }
         }
         more.add(text(name, text));
-        return new Event(key, value, more, attributes, timestamp, partition);
+        return new Event(key, value, more, attributes, times.after(name), partition);
     }
 
     /**
-     * Sets the CloudEvents source, a URI. Without it, the publisher uses the client's name.
+     * Sets the CloudEvents source, a URI reference. Without it, the publisher uses the client's
+     * name. Characters that a URI cannot hold are percent-encoded.
      *
      * @throws IllegalStateException if this is a plain record
      */
@@ -214,10 +231,17 @@ public final class Event {
      * Sets the CloudEvents time, at which the occurrence happened. It does not change the record's
      * {@link #timestamp(long)}.
      *
+     * @throws IllegalArgumentException if the year is not 0 to 9999
      * @throws IllegalStateException if this is a plain record
      */
     public Event time(Instant value) {
         attributes("time");
+        if (value.getEpochSecond() < FIRST_SECOND || value.getEpochSecond() > LAST_SECOND) {
+            throw new IllegalArgumentException(
+                    "the time of a CloudEvent has a year of four digits, but is "
+                            + value
+                            + "; were milliseconds taken for seconds?");
+        }
         return replacingHeader("ce_time", value.toString());
     }
 
@@ -242,12 +266,32 @@ public final class Event {
         return header(name, text == null ? null : utf8(text));
     }
 
-    /** Adds a header. Several headers may have the same name. */
+    /**
+     * Adds a header. Several headers may have the same name, but {@code traceparent}, {@code
+     * tracestate} and each attribute of CloudEvents are published once.
+     */
     public Event header(String name, byte @Nullable [] bytes) {
         List<RecordHeader> more = new ArrayList<>(headers.size() + 1);
         more.addAll(headers);
         more.add(new RecordHeader(name, bytes));
-        return new Event(key, value, more, attributes, timestamp, partition);
+        return new Event(key, value, more, attributes, times.after(name), partition);
+    }
+
+    /** Removes all headers of this name. */
+    public Event withoutHeader(String name) {
+        List<RecordHeader> rest = new ArrayList<>(headers);
+        return rest.removeIf(header -> header.key().equals(name))
+                ? new Event(key, value, rest, attributes, times.after(name), partition)
+                : this;
+    }
+
+    /**
+     * Turns a plain record with the header {@code ce_type} into a CloudEvent, which gets the
+     * required attributes that it lacks when it is published. Other events stay as they are.
+     */
+    public Event asCloudEvent() {
+        String type = attributes == null ? EventHeaders.text(headers, ReservedHeaders.TYPE) : null;
+        return type == null ? this : with(new Attributes(type, null, null, null, null));
     }
 
     /**
@@ -258,7 +302,8 @@ public final class Event {
      */
     public Event timestamp(long epochMs) {
         Checks.that(epochMs >= 0, "timestamp is negative: " + epochMs);
-        return new Event(key, value, headers, attributes, epochMs, partition);
+        return new Event(
+                key, value, headers, attributes, new Times(epochMs, times.delay), partition);
     }
 
     /**
@@ -269,7 +314,7 @@ public final class Event {
      */
     public Event partition(int index) {
         Checks.that(index >= 0, "partition is negative: " + index);
-        return new Event(key, value, headers, attributes, timestamp, index);
+        return new Event(key, value, headers, attributes, times, index);
     }
 
     /** Returns the key, not a copy; null = no key. */
@@ -284,7 +329,12 @@ public final class Event {
 
     /** Returns milliseconds since 1970-01-01 UTC, or {@link #NOW}. */
     public long timestamp() {
-        return timestamp;
+        return times.timestamp;
+    }
+
+    /** Returns the delay that was set with {@link #deliverAfter}; null = none. */
+    public @Nullable Duration delay() {
+        return times.delay;
     }
 
     /** Returns the partition, from 0, or {@link #ANY_PARTITION}. */
@@ -307,26 +357,13 @@ public final class Event {
      *
      * @param newId supplies the id if the event has none
      * @param defaultSource the source if the event has none
+     * @throws HadronException.Invalid if the type or the id of a CloudEvent is empty
      */
     public List<RecordHeader> publishedHeaders(
             java.util.function.Supplier<String> newId, String defaultSource) {
-        Attributes a = attributes;
-        if (a == null) {
-            return headers;
-        }
-        List<RecordHeader> all = new ArrayList<>(headers.size() + 6);
-        all.add(text("ce_specversion", "1.0"));
-        all.add(text("ce_type", a.type));
-        all.add(text("ce_id", a.id == null ? newId.get() : a.id));
-        all.add(text("ce_source", a.source == null ? defaultSource : a.source));
-        if (a.subject != null) {
-            all.add(text("ce_subject", a.subject));
-        }
-        if (a.contentType != null) {
-            all.add(text("content-type", a.contentType));
-        }
-        all.addAll(headers);
-        return all;
+        return attributes == null
+                ? EventHeaders.ofRecord(headers)
+                : EventHeaders.ofCloudEvent(attributes, headers, newId, defaultSource);
     }
 
     private Attributes attributes(String what) {
@@ -338,7 +375,7 @@ public final class Event {
     }
 
     private Event with(Attributes changed) {
-        return new Event(key, value, headers, changed, timestamp, partition);
+        return new Event(key, value, headers, changed, times, partition);
     }
 
     private static RecordHeader text(String name, String value) {

@@ -25,7 +25,12 @@ public final class SampleTask implements StageTask {
 
     private static Message message(Event event, int place) {
         return SingleRecords.read(
-                SingleRecords.write(event, event.publishedHeaders(() -> "sample", "/sample")),
+                SingleRecords.write(
+                        event.timestamp() == Event.NOW
+                                ? System.currentTimeMillis()
+                                : event.timestamp(),
+                        event,
+                        event.publishedHeaders(() -> "sample", "/sample")),
                 "default/sample",
                 place,
                 place);

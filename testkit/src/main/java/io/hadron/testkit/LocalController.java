@@ -1,5 +1,6 @@
 package io.hadron.testkit;
 
+import java.time.InstantSource;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -22,8 +23,13 @@ import java.util.function.BiConsumer;
 final class LocalController implements ClusterController {
     static final NodeId SELF = new NodeId(1);
 
+    private final InstantSource clock;
     private volatile MetadataState state = MetadataState.genesis();
     private BiConsumer<MetadataView, List<MetadataEvent>> listener = (_, _) -> {};
+
+    LocalController(InstantSource clock) {
+        this.clock = clock;
+    }
 
     synchronized void listen(BiConsumer<MetadataView, List<MetadataEvent>> events) {
         listener = events;
@@ -38,7 +44,13 @@ final class LocalController implements ClusterController {
 
     @Override
     public CompletionStage<SubmitResult> submit(MetadataCommand command) {
-        return CompletableFuture.completedFuture(new SubmitResult.Done(apply(command)));
+        // Partitions compare the time of an object's creation with the broker's clock.
+        MetadataCommand dated =
+                command instanceof MetadataCommand.ApplyChangeSet set
+                        ? new MetadataCommand.ApplyChangeSet(
+                                set.changes(), set.fingerprint(), clock.millis())
+                        : command;
+        return CompletableFuture.completedFuture(new SubmitResult.Done(apply(dated)));
     }
 
     @Override

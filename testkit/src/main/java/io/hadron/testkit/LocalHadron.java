@@ -1,9 +1,11 @@
 package io.hadron.testkit;
 
+import java.time.ZoneOffset;
+import java.time.InstantSource;
+import java.time.Clock;
 import io.hadron.client.Committed;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
-import io.hadron.client.Interceptor;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
@@ -47,7 +49,7 @@ import java.util.concurrent.locks.LockSupport;
  * }</pre>
  *
  * <p>The broker's clock moves only by {@link #advance}, except that waits of up to 50 ms pass at
- * once. Retention deletes nothing.
+ * once. Timestamps and delays of events follow that clock. Retention deletes nothing.
  */
 public final class LocalHadron implements HadronClient {
     private static final Duration POLL = Duration.ofMillis(10);
@@ -70,12 +72,7 @@ public final class LocalHadron implements HadronClient {
     private LocalHadron(LocalNode node) {
         this.node = node;
         this.shard = node.shard();
-        this.client =
-                HadronClient.builder(url())
-                        .name("test")
-                        .eventLoops(1)
-                        .intercept(Interceptor.onPublish(new VirtualDelays(shard::now)))
-                        .connect();
+        this.client = HadronClient.builder(url()).name("test").eventLoops(1).connect();
     }
 
     /** Starts an empty broker. It listens on a free loopback port. */
@@ -87,7 +84,7 @@ public final class LocalHadron implements HadronClient {
         }
     }
 
-    /** Returns the URL for further clients. Their delays count from the real clock. */
+    /** Returns the URL for further clients. Those in this process follow the broker's clock. */
     public String url() {
         return "hadron://" + node.address();
     }
@@ -155,6 +152,12 @@ public final class LocalHadron implements HadronClient {
     /** Returns the broker's time. */
     public Instant now() {
         return shard.now();
+    }
+
+    /** Returns the broker's clock in UTC, for code under test that computes times. */
+    public Clock clock() {
+        InstantSource source = shard::now;
+        return source.withZone(ZoneOffset.UTC);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.hadron.testkit;
 
+import io.hadron.client.internal.cluster.EventClock;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.courier.BatchCourier;
 import io.hadron.control.log.ArrivalRoom;
@@ -69,12 +70,13 @@ final class LocalNode implements AutoCloseable {
                     Map.of("HADRON_LISTEN_PORT", "0", "HADRON_NETWORK_IO_THREADS", "1"));
     private final UUID cluster = UUID.randomUUID();
     private final UUID storeId = UUID.randomUUID();
-    private final LocalController controller = new LocalController();
     private final Partitions partitions = new Partitions();
     private final PooledBuffers buffers = new PooledBuffers(1);
     private final MemoryStore store = openStore();
     private final VirtualShard shard = new VirtualShard(store, MEMORY_BYTES);
+    private final LocalController controller = new LocalController(shard::now);
     private final NetworkServer network;
+    private final Runnable takeClockBack;
 
     LocalNode() throws IOException {
         ReplicaDirector director = director();
@@ -97,6 +99,7 @@ final class LocalNode implements AutoCloseable {
                         new NetworkEvents() {},
                         buffers,
                         ConnectionLimit.of(config.limits()));
+        takeClockBack = EventClock.lend(network.port(), shard::now);
         shard.start();
         director.expect(1);
         long now = shard.now().toEpochMilli();
@@ -226,6 +229,7 @@ final class LocalNode implements AutoCloseable {
 
     @Override
     public void close() {
+        takeClockBack.run();
         network.close();
         shard.close();
     }

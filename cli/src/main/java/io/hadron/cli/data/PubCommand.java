@@ -1,5 +1,6 @@
 package io.hadron.cli.data;
 
+import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,6 +93,9 @@ public final class PubCommand extends CliCommand {
     protected int run(Session session) throws Exception {
         if (file != null && !values.isEmpty()) {
             throw CommandFailure.usage("values and --file exclude each other", "use one of them");
+        }
+        if ("".equals(type)) {
+            throw CommandFailure.usage("--type is empty", "for instance --type order.created");
         }
         form.check(values.size());
         if (form.isCsv() && !values.isEmpty()) {
@@ -198,18 +201,12 @@ public final class PubCommand extends CliCommand {
         return type == null ? event : cloudEvent(event, type);
     }
 
-    /** Adds the attributes that the record does not have as headers. */
+    /** A record that has a type keeps it. The publisher adds the other attributes. */
     private static Event cloudEvent(Event record, String type) {
-        Event event = record;
-        for (RecordHeader attribute :
-                Event.ofType(type, new byte[0])
-                        .publishedHeaders(() -> UUID.randomUUID().toString(), "hadron-cli")) {
-            if (record.headers().stream()
-                    .noneMatch(header -> header.key().equals(attribute.key()))) {
-                event = event.header(attribute.key(), attribute.value());
-            }
-        }
-        return event;
+        Event event = record.asCloudEvent();
+        return event.type() != null
+                ? event
+                : record.header(ReservedHeaders.TYPE, type).asCloudEvent();
     }
 
     private static RecordHeader header(String text) {

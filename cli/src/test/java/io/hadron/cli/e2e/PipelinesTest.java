@@ -99,7 +99,7 @@ class PipelinesTest {
         assertThat(got.path("inputs").path("a.o").path("value").asText())
                 .isEqualTo("{\"row\":1.50}");
         assertThat(got.path("inputs").path("a.o").path("headers").path("ce_id").asText())
-                .isEqualTo(id + "/a.o");
+                .startsWith(id + "/a.o@");
         assertThat(show(id).path("state").asText()).isEqualTo("DONE");
         assertThat(run("pipeline", "rerun", "p", id, "--from", "b").json().path("id").asText())
                 .isEqualTo(id + "#2");

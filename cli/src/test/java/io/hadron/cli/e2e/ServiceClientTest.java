@@ -42,6 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 @Timeout(120)
 class ServiceClientTest {
+    private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
+
     private static final TestNode NODE = TestNode.shared();
 
     record Order(String customer, long cents) {}
@@ -110,7 +112,10 @@ class ServiceClientTest {
                         .intercept(new OpenTelemetryTraces(telemetry))
                         .connect()) {
             hadron.admin().createStream(stream);
-            hadron.publisher(stream).publish(Event.record("k", "plain"));
+            hadron.publisher(stream)
+                    .publish(
+                            Event.record("k", "forwarded")
+                                    .header("traceparent", "00-" + TRACE + "-b7ad6b7169203331-01"));
             hadron.inTransaction(tx -> tx.publish(stream, Event.record("k", "committed")));
             try (Transaction tx = hadron.begin()) {
                 tx.publish(stream, Event.record("k", "dropped"));
@@ -120,8 +125,12 @@ class ServiceClientTest {
             hadron.subscription(stream)
                     .group("billing")
                     .createGroup()
-                    .handle(message -> note(message.header("tenant")));
-            assertThat(List.of(seen.take(), seen.take())).containsOnly("north");
+                    .handle(message ->
+                            note(
+                                    message.headers().stream().map(header -> header.key()).toList()
+                                            + message.header("tenant")));
+            assertThat(List.of(seen.take(), seen.take()))
+                    .containsOnly("[tenant, traceparent]north");
         }
         assertThat(meters.get("hadron.client.publish").timers())
                 .extracting(timer -> timer.getId().getTag("result") + " " + timer.count())
@@ -130,6 +139,7 @@ class ServiceClientTest {
                 .isEqualTo(2);
         assertThat(meters.get("hadron.client.received").counter().count()).isEqualTo(2);
         List<SpanData> all = spans.getFinishedSpanItems();
+        assertThat(all).filteredOn(span -> span.getTraceId().equals(TRACE)).hasSize(2);
         assertThat(all)
                 .hasSize(6)
                 .filteredOn(span -> span.getName().startsWith("process"))

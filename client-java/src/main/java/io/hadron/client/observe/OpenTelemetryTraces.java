@@ -1,5 +1,9 @@
 package io.hadron.client.observe;
 
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import io.hadron.client.Event;
 import io.hadron.client.Handler;
 import io.hadron.client.Interceptor;
@@ -37,6 +41,28 @@ public final class OpenTelemetryTraces implements Interceptor {
                 }
             };
 
+    private static final TextMapGetter<Event> FORWARDED =
+            new TextMapGetter<>() {
+                @Override
+                @SuppressWarnings("deprecation") // older versions of the API call it
+                public Iterable<String> keys(Event event) {
+                    return event.headers().stream().map(RecordHeader::key).toList();
+                }
+
+                @Override
+                public @Nullable String get(@Nullable Event event, String name) {
+                    String last = null;
+                    for (RecordHeader header :
+                            event == null ? List.<RecordHeader>of() : event.headers()) {
+                        byte[] value = header.value();
+                        if (value != null && header.key().equals(name)) {
+                            last = new String(value, StandardCharsets.UTF_8);
+                        }
+                    }
+                    return last;
+                }
+            };
+
     private final Tracer tracer;
     private final TextMapPropagator propagator;
 
@@ -55,14 +81,24 @@ public final class OpenTelemetryTraces implements Interceptor {
 
     @Override
     public Publication publishing(String stream, Event event) {
-        Span span = span("send", stream).setSpanKind(SpanKind.PRODUCER).startSpan();
-        Event[] traced = {event};
+        // Outside of any span, a forwarded event continues the trace that it carries.
+        Context parent =
+                Span.current().getSpanContext().isValid()
+                        ? Context.current()
+                        : propagator.extract(Context.current(), event, FORWARDED);
+        Span span =
+                span("send", stream).setSpanKind(SpanKind.PRODUCER).setParent(parent).startSpan();
+        Map<String, String> fields = new LinkedHashMap<>();
         propagator.inject(
-                Context.current().with(span),
-                event,
-                (unused, name, value) -> traced[0] = traced[0].header(name, value));
+                parent.with(span), event, (unused, name, value) -> fields.put(name, value));
+        // A state that was copied along belongs to the parent that is replaced.
+        Event traced =
+                fields.containsKey("traceparent") ? event.withoutHeader("tracestate") : event;
+        for (Map.Entry<String, String> field : fields.entrySet()) {
+            traced = traced.withoutHeader(field.getKey()).header(field.getKey(), field.getValue());
+        }
         return new Publication(
-                traced[0],
+                traced,
                 ReceiptCallback.of(
                         stream,
                         receipt -> at(span, receipt.partition(), receipt.offset()).end(),

@@ -276,6 +276,12 @@ final class TaskReports {
                             + limit
                             + " are allowed");
         }
+        String untimely =
+                OutputTimes.problemOf(
+                        output.bytes(), OutputTimes.retentionMs(stream), writer.nowMs());
+        if (untimely != null) {
+            throw new Refused(ErrorCode.INVALID_TIMESTAMP, what + ": " + untimely);
+        }
         int partitions = stream.spec().partitions();
         if (head.hasPartition() && Integer.toUnsignedLong(head.getPartition()) >= partitions) {
             throw new Refused(

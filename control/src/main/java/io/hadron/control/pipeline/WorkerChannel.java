@@ -1,5 +1,6 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.proto.wire.OutputTarget;
 import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
@@ -138,7 +139,7 @@ public final class WorkerChannel {
         }
     }
 
-    private static TaskPush header(List<Task> tasks) {
+    private TaskPush header(List<Task> tasks) {
         TaskPush.Builder push = TaskPush.newBuilder();
         List<Graph> graphs = new ArrayList<>(1);
         for (Task task : tasks) {
@@ -158,7 +159,7 @@ public final class WorkerChannel {
         return push.build();
     }
 
-    private static TaskShape.Builder shape(Task task) {
+    private TaskShape.Builder shape(Task task) {
         StageSpec stage = task.spec();
         TaskShape.Builder shape =
                 TaskShape.newBuilder()
@@ -171,7 +172,15 @@ public final class WorkerChannel {
                             from.outputs().get(from.outputIndex(needed.output())).stream()
                                     .toString());
         }
-        stage.outputs().forEach(output -> shape.addOutputs(output.name()));
+        for (StageSpec.Output output : stage.outputs()) {
+            shape.addOutputs(output.name())
+                    .addTargets(
+                            OutputTarget.newBuilder()
+                                    .setStream(output.stream().toString())
+                                    .setRetentionMs(
+                                            OutputTimes.retentionMs(
+                                                    writer.metadata().stream(output.stream()))));
+        }
         return shape;
     }
 }

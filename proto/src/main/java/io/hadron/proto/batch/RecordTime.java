@@ -18,7 +18,32 @@ public final class RecordTime {
     private static final long DAY_MS = 86_400_000;
     private static final long YEAR_MS = 366 * DAY_MS;
 
+    /** The advice for a delay that outlasts the record. */
+    public static final String SHORTER_DELAY =
+            "Choose a shorter delay, or raise the stream's retention.time.";
+
     private RecordTime() {}
+
+    /**
+     * Returns why a delayed record might never be delivered, or null.
+     *
+     * @param dueMs the header {@link ReservedHeaders#DELIVER_AT}; negative if it is no number
+     * @param retentionMs 0 = the stream does not delete by age
+     */
+    public static @Nullable String problemOfDelay(
+            long dueMs, long timestampMs, long retentionMs, long nowMs) {
+        if (dueMs < 0) {
+            return "the header " + ReservedHeaders.DELIVER_AT + " must be milliseconds since 1970";
+        }
+        if (retentionMs == 0 || dueMs - timestampMs < retentionMs || dueMs <= nowMs) {
+            return null;
+        }
+        return "the record is due at "
+                + at(dueMs)
+                + ", but retention may delete it from "
+                + at(timestampMs + retentionMs)
+                + " on";
+    }
 
     /**
      * Returns the probable time of a record whose timestamp is before 1990. A number that fits a

@@ -41,12 +41,14 @@ public final class Lane {
     private final SplittableRandom random;
     private final BatchCodec codec = new BatchCodec();
     private final Notices notices;
+    private final EventClock clock;
     private boolean closed;
 
     public Lane(EventLoop loop, Connector connector, ClientOptions options, long seed) {
         this.loop = loop;
         this.options = options;
         this.notices = new Notices(options.notices());
+        this.clock = EventClock.of(options.addresses());
         this.random = new SplittableRandom(seed);
         this.links = new NodeLinks(loop, connector, options.addresses());
         this.metadata = new MetadataCache(this);
@@ -92,6 +94,11 @@ public final class Lane {
     /** Any thread. */
     public Notices notices() {
         return notices;
+    }
+
+    /** Any thread. */
+    public EventClock clock() {
+        return clock;
     }
 
     /** Returns the compressors of this event loop. */

@@ -22,12 +22,8 @@ public final class SingleRecords {
     private SingleRecords() {}
 
     /** Returns a batch with the event as its only record. */
-    public static ByteBuffer write(Event event, List<RecordHeader> headers) {
-        return BatchBuilder.single(timestamp(event), event.key(), event.value(), headers);
-    }
-
-    public static long timestamp(Event event) {
-        return event.timestamp() == Event.NOW ? System.currentTimeMillis() : event.timestamp();
+    public static ByteBuffer write(long timestamp, Event event, List<RecordHeader> headers) {
+        return BatchBuilder.single(timestamp, event.key(), event.value(), headers);
     }
 
     /** Returns the batch at the buffer's position, and moves the position behind it. */

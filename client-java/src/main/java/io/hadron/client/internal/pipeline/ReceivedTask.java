@@ -7,18 +7,14 @@ import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.net.Failures;
-import io.hadron.client.internal.net.SingleRecords;
 import io.hadron.client.internal.topic.TopicRules;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.RecordHeader;
-import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.wire.TaskHead;
 import io.hadron.proto.wire.TaskOutput;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportKind;
 import io.hadron.proto.wire.TaskShape;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +31,11 @@ final class ReceivedTask implements StageTask {
     private static final long SURE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final int REASON_LENGTH = 200;
-    private static final List<String> TRACE_HEADERS =
-            List.of("traceparent", "tracestate", "ce_traceparent", "ce_tracestate");
 
     private final StageSession session;
     private final StageSettings settings;
     private final TaskHead head;
+    private final TaskShape shape;
     private final List<String> outputs;
     private final long timeoutMs;
     private final Message root;
@@ -57,6 +52,7 @@ final class ReceivedTask implements StageTask {
         this.session = session;
         this.settings = session.worker.settings();
         this.head = head;
+        this.shape = shape;
         this.outputs = shape.getOutputsList();
         this.timeoutMs = shape.getTimeoutMs();
         this.root = root;
@@ -184,9 +180,7 @@ final class ReceivedTask implements StageTask {
                     name.setPartition(output.getValue().partition());
                 }
                 heads.add(name.build());
-                payload.add(
-                        SingleRecords.write(
-                                output.getValue(), headers(output.getKey(), output.getValue())));
+                payload.add(session.records.write(this, shape, output.getKey(), output.getValue()));
                 bytes += payload.get(payload.size() - 1).remaining();
             }
             done.notices()
@@ -229,40 +223,6 @@ final class ReceivedTask implements StageTask {
             settings.topics().get().publish(notice.topic(), notice.event());
         } catch (HadronException e) {
             settings.reports().report("a notice of " + settings + " for " + instance(), e);
-        }
-    }
-
-    /**
-     * Returns the headers of an output, with the origin and the trace of the instance as defaults.
-     */
-    private List<RecordHeader> headers(String output, Event event) {
-        if (event.type() == null && event.headers().isEmpty() && root.headers().isEmpty()) {
-            return List.of();
-        }
-        String id = instance() + "/" + stage() + "." + output;
-        String source = "/" + pipeline() + "/" + stage();
-        List<RecordHeader> headers = new ArrayList<>(event.publishedHeaders(() -> id, source));
-        // A plain record with a type, as the command line makes it, becomes a whole CloudEvent.
-        if (event.type() == null && has(headers, ReservedHeaders.TYPE)) {
-            addIfAbsent(headers, "ce_specversion", "1.0");
-            addIfAbsent(headers, ReservedHeaders.ID, id);
-            addIfAbsent(headers, "ce_source", source);
-        }
-        if (TRACE_HEADERS.stream().noneMatch(name -> has(headers, name))) {
-            root.headers().stream()
-                    .filter(header -> TRACE_HEADERS.contains(header.key()))
-                    .forEach(headers::add);
-        }
-        return headers;
-    }
-
-    private static boolean has(List<RecordHeader> headers, String name) {
-        return headers.stream().anyMatch(header -> header.key().equals(name));
-    }
-
-    private static void addIfAbsent(List<RecordHeader> headers, String name, String value) {
-        if (!has(headers, name)) {
-            headers.add(new RecordHeader(name, value.getBytes(StandardCharsets.UTF_8)));
         }
     }
 

@@ -59,6 +59,7 @@ final class StageSession implements ChannelHandler {
     final RunningWorker worker;
     final PipelineHead pipeline;
     final int partition;
+    final OutputRecords records;
 
     private final Connection connection;
     private final BiConsumer<StageSession, HadronException> onEnd;
@@ -102,6 +103,11 @@ final class StageSession implements ChannelHandler {
         this.worker = worker;
         this.pipeline = pipeline;
         this.partition = partition;
+        this.records =
+                new OutputRecords(
+                        worker.settings().lane(),
+                        pipeline.getId(),
+                        connection.welcome().getClusterId());
         this.connection = connection;
         this.onEnd = onEnd;
     }

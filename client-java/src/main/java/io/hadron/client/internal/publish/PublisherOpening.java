@@ -50,7 +50,7 @@ public final class PublisherOpening {
                 .thenApply(identity -> {
                     StreamLayout layout = new StreamLayout(loop, info, maxBatchBytes, identity);
                     layout.follow();
-                    return new StreamPublisher(loop, layout, lane.options().name(), onClose);
+                    return new StreamPublisher(loop, layout, onClose);
                 });
     }
 }

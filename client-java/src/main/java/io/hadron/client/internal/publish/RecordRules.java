@@ -1,5 +1,9 @@
 package io.hadron.client.internal.publish;
 
+import java.util.function.Supplier;
+import io.hadron.client.internal.text.UriText;
+import io.hadron.client.internal.cluster.EventClock;
+import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.Event;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
@@ -21,30 +25,40 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns events into the records of one stream: their headers, time, size and partition.
- * Thread-safe.
+ * Turns events into the records of one stream: their headers, time, size and partition. Publishers,
+ * transactions and the outputs of stages all use it. Thread-safe.
  */
 public final class RecordRules {
     private final String name;
     private final String source;
     private final Notices notices;
+    private final EventClock clock;
     private final MistakenType mistake = new MistakenType();
     private final String idPrefix = UUID.randomUUID() + "-";
     private final AtomicLong nextId = new AtomicLong();
     private final NowAndThen expired = new NowAndThen();
     private final NowAndThen corrected = new NowAndThen();
+    private final NowAndThen misnamed = new NowAndThen();
+    private final NowAndThen skipped = new NowAndThen();
 
-    /**
-     * Creates the rules for the stream with this name. The source is the default of CloudEvents.
-     */
-    public RecordRules(String name, String source, Notices notices) {
+    /** Creates the rules for the stream with this name. */
+    public RecordRules(String name, Lane lane) {
         this.name = name;
-        this.source = source;
-        this.notices = notices;
+        this.source = UriText.reference(lane.options().name());
+        this.notices = lane.notices();
+        this.clock = lane.clock();
     }
 
     public List<RecordHeader> headersOf(Event event) {
-        List<RecordHeader> headers = event.publishedHeaders(this::newId, source);
+        return headersOf(event, this::newId, source);
+    }
+
+    /** As {@link #headersOf(Event)}, with other defaults for a CloudEvent. */
+    public List<RecordHeader> headersOf(Event event, Supplier<String> id, String origin) {
+        List<RecordHeader> headers = clock.delayed(event).publishedHeaders(id, origin);
+        if (event.type() != null) {
+            checkNames(event.headers());
+        }
         if (mistake.isLikely(event, headers)) {
             tell(
                     "an event has the type \""
@@ -54,16 +68,46 @@ public final class RecordRules {
         return headers;
     }
 
+    private void checkNames(List<RecordHeader> headers) {
+        for (int i = 0; i < headers.size(); i++) {
+            String header = headers.get(i).key();
+            if (header.startsWith("ce_")
+                    && !isAttribute(header)
+                    && misnamed.isDue(clock.millis())) {
+                tell(
+                        "the header "
+                                + header
+                                + " makes a CloudEvent invalid: after ce_ only lower-case letters and digits may follow. Rename the header");
+            }
+        }
+    }
+
+    private static boolean isAttribute(String header) {
+        for (int i = "ce_".length(); i < header.length(); i++) {
+            char c = header.charAt(i);
+            if ((c < 'a' || c > 'z') && (c < '0' || c > '9')) {
+                return false;
+            }
+        }
+        return header.length() > "ce_".length();
+    }
+
     /**
      * Returns the record's timestamp after checking it: retention deletes records by timestamp, so
      * a wrong one would silently lose the record.
      */
     public long timeOf(Event event, StreamLimits limits) {
-        long timestamp = checkedTimestamp(event, limits);
-        List<RecordHeader> headers = event.headers();
-        for (int i = 0; i < headers.size(); i++) {
+        return timeOf(event, limits.retentionMs());
+    }
+
+    /** As {@link #timeOf(Event, StreamLimits)}; a retention of 0 deletes nothing. */
+    public long timeOf(Event event, long retentionMs) {
+        long timestamp = checkedTimestamp(event, retentionMs);
+        List<RecordHeader> headers = clock.delayed(event).headers();
+        for (int i = headers.size() - 1; i >= 0; i--) {
             if (headers.get(i).key().equals(ReservedHeaders.DELIVER_AT)) {
-                checkDelay(headers.get(i).value(), timestamp, limits.retentionMs());
+                checkDelay(headers.get(i).value(), timestamp, retentionMs);
+                break; // only the last one is published
             }
         }
         return timestamp;
@@ -71,36 +115,27 @@ public final class RecordRules {
 
     private void checkDelay(byte @Nullable [] header, long timestamp, long retentionMs) {
         long dueMs = ReservedHeaders.number(header == null ? null : ByteBuffer.wrap(header));
-        if (dueMs < 0) {
-            throw refused(
-                    ErrorCode.INVALID_TIMESTAMP,
-                    "the header "
-                            + ReservedHeaders.DELIVER_AT
-                            + " must be milliseconds since 1970");
-        }
-        if (retentionMs > 0
-                && dueMs - timestamp >= retentionMs
-                && dueMs > System.currentTimeMillis()) {
-            Fault fault =
-                    refused(
-                                    ErrorCode.INVALID_TIMESTAMP,
-                                    "the record is due at "
-                                            + Instant.ofEpochMilli(dueMs)
-                                            + ", but retention may delete it from "
-                                            + Instant.ofEpochMilli(timestamp + retentionMs)
-                                            + " on")
-                            .fault();
+        long now = clock.millis();
+        String problem = RecordTime.problemOfDelay(dueMs, timestamp, retentionMs, now);
+        if (problem != null) {
+            Fault fault = refused(ErrorCode.INVALID_TIMESTAMP, problem).fault();
             throw HadronException.of(
-                    fault.withAdvice(
-                            "Choose a shorter delay, or raise the stream's retention.time."));
+                    dueMs < 0 ? fault : fault.withAdvice(RecordTime.SHORTER_DELAY));
+        }
+        if (clock.hasSkipped(dueMs) && skipped.isDue(now)) {
+            tell(
+                    "a record is due at "
+                            + Instant.ofEpochMilli(dueMs)
+                            + ", but the broker's virtual time is "
+                            + Instant.ofEpochMilli(now)
+                            + " already. To delay it, use deliverAfter, or compute the time from the broker's clock");
         }
     }
 
-    private long checkedTimestamp(Event event, StreamLimits limits) {
-        long now = System.currentTimeMillis();
+    private long checkedTimestamp(Event event, long retention) {
+        long now = clock.millis();
         boolean byClock = event.timestamp() == Event.NOW;
         long given = byClock ? now : event.timestamp();
-        long retention = limits.retentionMs();
         String problem = RecordTime.problemOf(given);
         if (problem != null && (given >= RecordTime.EARLIEST_MS || (byClock && retention > 0))) {
             throw refused(

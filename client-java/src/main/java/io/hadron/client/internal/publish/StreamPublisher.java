@@ -40,7 +40,6 @@ public final class StreamPublisher implements Publisher {
     StreamPublisher(
             SendLoop loop,
             StreamLayout layout,
-            String source,
             java.util.function.Consumer<StreamPublisher> onClose) {
         this.name = loop.stream().toString();
         this.options = loop.options();
@@ -48,7 +47,7 @@ public final class StreamPublisher implements Publisher {
         this.memory = loop.memory();
         this.layout = layout;
         this.interceptors = loop.lane().options().interceptors();
-        this.rules = new RecordRules(name, source, loop.lane().notices());
+        this.rules = new RecordRules(name, loop.lane());
         this.onClose = () -> onClose.accept(this);
     }
 

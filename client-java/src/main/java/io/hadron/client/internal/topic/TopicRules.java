@@ -74,6 +74,6 @@ public final class TopicRules {
     static ByteBuffer single(Lane lane, Event event) {
         List<RecordHeader> headers = headers(lane, event);
         bound(event, headers);
-        return SingleRecords.write(event, headers);
+        return SingleRecords.write(lane.clock().timestampOf(event), event, headers);
     }
 }

@@ -10,7 +10,6 @@ import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
-import io.hadron.client.internal.net.SingleRecords;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
@@ -77,7 +76,7 @@ final class TopicSender {
     void publish(String topic, Event event) {
         List<RecordHeader> headers = TopicRules.headers(lane, event);
         int bound = TopicRules.bound(event, headers);
-        long timestamp = SingleRecords.timestamp(event);
+        long timestamp = lane.clock().timestampOf(event);
         lock.lock();
         try {
             boolean sameTopic =

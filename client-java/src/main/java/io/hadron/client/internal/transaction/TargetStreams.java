@@ -48,7 +48,7 @@ final class TargetStreams {
     }
 
     private Target follow(String key, StreamName name, StreamInfo first, int maxBatchBytes) {
-        RecordRules rules = new RecordRules(name.toString(), lane.options().name(), lane.notices());
+        RecordRules rules = new RecordRules(name.toString(), lane);
         Function<StreamInfo, Target> of =
                 info ->
                         new Target(

@@ -1,0 +1,75 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.Event;
+import io.hadron.client.Message;
+import io.hadron.client.StageTask;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.net.SingleRecords;
+import io.hadron.client.internal.publish.RecordRules;
+import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.wire.OutputTarget;
+import io.hadron.proto.wire.TaskShape;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Turns the outputs of a pipeline's tasks into records, by the rules of a publisher. The node
+ * checks their sizes. Thread-safe.
+ */
+final class OutputRecords {
+    private static final List<String> TRACE_HEADERS =
+            List.of("traceparent", "tracestate", "ce_traceparent", "ce_tracestate");
+    private static final int CLUSTER_DIGITS = 8;
+
+    private final Lane lane;
+    private final Map<String, RecordRules> rules = new ConcurrentHashMap<>();
+
+    /** Ends each id. Offsets begin again in a stream that is created again, or in a new cluster. */
+    private final String life;
+
+    OutputRecords(Lane lane, long pipeline, String cluster) {
+        this.lane = lane;
+        this.life =
+                "@"
+                        + pipeline
+                        + "."
+                        + cluster.substring(0, Math.min(cluster.length(), CLUSTER_DIGITS));
+    }
+
+    /** Returns an output as a batch, or throws the error that a publisher would get. */
+    ByteBuffer write(StageTask task, TaskShape shape, String output, Event given) {
+        int index = shape.getOutputsList().indexOf(output);
+        // An older node names no targets.
+        OutputTarget target =
+                index < shape.getTargetsCount()
+                        ? shape.getTargets(index)
+                        : OutputTarget.newBuilder().setStream("the output " + output).build();
+        RecordRules stream =
+                rules.computeIfAbsent(target.getStream(), name -> new RecordRules(name, lane));
+        Event event = traced(given.asCloudEvent(), task.root());
+        List<RecordHeader> headers =
+                stream.headersOf(
+                        event,
+                        () -> task.instance() + "/" + task.stage() + "." + output + life,
+                        event.type() == null ? "" : "/" + task.pipeline() + "/" + task.stage());
+        return SingleRecords.write(stream.timeOf(event, target.getRetentionMs()), event, headers);
+    }
+
+    /** Gives an event without a trace the trace of its instance. */
+    private static Event traced(Event event, Message root) {
+        for (RecordHeader header : event.headers()) {
+            if (TRACE_HEADERS.contains(header.key())) {
+                return event;
+            }
+        }
+        Event traced = event;
+        for (RecordHeader header : root.headers()) {
+            if (TRACE_HEADERS.contains(header.key())) {
+                traced = traced.header(header.key(), header.value());
+            }
+        }
+        return traced;
+    }
+}
