@@ -1,5 +1,6 @@
 package io.hadron.bench;
 
+import java.util.Locale;
 import io.hadron.bench.compare.CompareCommand;
 import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.feature.IdsCommand;
@@ -32,6 +33,7 @@ public final class BenchMain {
 
     /** Runs a command and exits with its exit code. */
     public static void main(String[] args) {
+        Locale.setDefault(Locale.ROOT); // programs read what this process writes
         System.exit(run(args));
     }
 

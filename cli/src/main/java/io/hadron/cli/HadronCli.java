@@ -1,5 +1,6 @@
 package io.hadron.cli;
 
+import java.util.Locale;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.ExitCode;
@@ -21,6 +22,7 @@ public final class HadronCli {
     private HadronCli() {}
 
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT); // programs read what this process writes
         Env env = Env.ofProcess();
         WarningLog.install(env);
         // Picocli would load JDBC and java.time for converters that no option uses.
