@@ -26,13 +26,21 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(AdminHandler.class);
 
     private final AdminPages pages;
+    private final Runnable onRequest;
 
-    AdminHandler(AdminPages pages) {
+    AdminHandler(AdminPages pages, Runnable onRequest) {
         this.pages = pages;
+        this.onRequest = onRequest;
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        if (!context.channel().isWritable()) {
+            // The client asks without reading, and its answers would fill the memory.
+            context.close();
+            return;
+        }
+        onRequest.run();
         boolean broken = request.decoderResult().isFailure();
         Page page = broken ? badRequest() : answer(request);
         ByteBuf body = ByteBufUtil.writeUtf8(context.alloc(), page.body());

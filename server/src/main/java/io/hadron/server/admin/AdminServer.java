@@ -17,8 +17,9 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,14 +48,14 @@ public final class AdminServer implements AutoCloseable {
      *
      * @param readiness called for each /ready
      * @param metrics called for each /metrics
-     * @param refused called for each connection that is refused above the limit
+     * @param evicted called for each connection that is closed to make room for a new one
      * @throws IOException if the port cannot be bound
      */
     public static AdminServer start(
             AdminConfig config,
             Supplier<Readiness> readiness,
             Supplier<String> metrics,
-            Runnable refused)
+            Runnable evicted)
             throws IOException {
         EventLoopGroup loop =
                 new MultiThreadIoEventLoopGroup(
@@ -66,7 +67,7 @@ public final class AdminServer implements AutoCloseable {
                         .group(loop)
                         .channel(NioServerSocketChannel.class)
                         .option(ChannelOption.SO_REUSEADDR, true)
-                        .childHandler(new Pipeline(new AdminPages(readiness, metrics), refused))
+                        .childHandler(new Pipeline(new AdminPages(readiness, metrics), evicted))
                         .bind(config.host(), config.port())
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -94,32 +95,29 @@ public final class AdminServer implements AutoCloseable {
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    /** Sets up connections, and closes those above the limit at once. */
+    /**
+     * Sets up connections. At the limit the connection with the oldest request makes room, so that
+     * idle connections cannot lock a health check out. On the port's event loop.
+     */
     private static final class Pipeline extends ChannelInitializer<Channel> {
         private final AdminPages pages;
-        private final Runnable refused;
-        private final AtomicInteger open = new AtomicInteger();
+        private final Runnable evicted;
+        private final SequencedSet<Channel> byLastRequest = new LinkedHashSet<>();
+        private boolean warned;
 
-        Pipeline(AdminPages pages, Runnable refused) {
+        Pipeline(AdminPages pages, Runnable evicted) {
             this.pages = pages;
-            this.refused = refused;
+            this.evicted = evicted;
         }
 
         @Override
         protected void initChannel(Channel channel) {
-            channel.closeFuture().addListener(closed -> open.decrementAndGet());
-            int now = open.incrementAndGet();
-            if (now > MAX_CONNECTIONS) {
-                if (now == MAX_CONNECTIONS + 1) {
-                    LOG.warn(
-                            "the admin port has reached its limit of {} connections, and refuses {}",
-                            MAX_CONNECTIONS,
-                            channel.remoteAddress());
-                }
-                refused.run();
-                channel.close();
-                return;
+            warned &= byLastRequest.size() > MAX_CONNECTIONS / 2;
+            if (byLastRequest.size() >= MAX_CONNECTIONS) {
+                evict(byLastRequest.removeFirst());
             }
+            byLastRequest.add(channel);
+            channel.closeFuture().addListener(closed -> byLastRequest.remove(channel));
             HttpDecoderConfig limits =
                     new HttpDecoderConfig()
                             .setMaxInitialLineLength(MAX_LINE_BYTES)
@@ -128,7 +126,19 @@ public final class AdminServer implements AutoCloseable {
                     .addLast(new ReadTimeoutHandler(IDLE_SECONDS))
                     .addLast(new HttpServerCodec(limits))
                     .addLast(new HttpObjectAggregator(MAX_BODY_BYTES, true))
-                    .addLast(new AdminHandler(pages));
+                    .addLast(new AdminHandler(pages, () -> byLastRequest.addLast(channel)));
+        }
+
+        private void evict(Channel idlest) {
+            if (!warned) {
+                warned = true;
+                LOG.warn(
+                        "the admin port has reached its limit of {} connections, and closes the idlest ones, first {}",
+                        MAX_CONNECTIONS,
+                        idlest.remoteAddress());
+            }
+            evicted.run();
+            idlest.close();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.hadron.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.hadron.proto.frame.Method;
 import io.hadron.server.config.ConfigLoader;
@@ -18,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -112,6 +114,37 @@ class AdminServerTest {
                 .satisfiesAnyOf(
                         answer -> assertThat(answer).startsWith("HTTP/1.1 4"),
                         answer -> assertThat(answer).isEmpty());
+        assertThat(get("/health").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void idleConnectionsMakeRoomForAHealthCheck() throws Exception {
+        List<Socket> idle = new ArrayList<>();
+        try {
+            for (int i = 0; i < 40; i++) {
+                idle.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+            }
+            assertThat(raw("GET /health HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200");
+            idle.getFirst().setSoTimeout(10_000);
+            assertThat(idle.getFirst().getInputStream().read()).isEqualTo(-1);
+        } finally {
+            for (Socket socket : idle) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void closesAConnectionThatAsksWithoutReading() throws Exception {
+        byte[] request = "GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            assertThatIOException()
+                    .isThrownBy(() -> {
+                        for (int i = 0; i < 1_000_000; i++) {
+                            socket.getOutputStream().write(request);
+                        }
+                    });
+        }
         assertThat(get("/health").statusCode()).isEqualTo(200);
     }
 
