@@ -1,18 +1,23 @@
 package io.hadron.server;
 
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.logging.StandardError;
 import io.hadron.server.node.CallOff;
 import io.hadron.server.node.HadronNode;
 import io.hadron.server.node.NodeStartException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stops the node cleanly when the process receives a signal, before, during or after the start. The
  * exit code is 0 then.
  */
 final class NodeStop {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeStop.class);
+
     private final CallOff callOff = new CallOff();
 
     /** The node to close; null before the start. Completes with null if the start has failed. */
@@ -37,13 +42,14 @@ final class NodeStop {
         if (!armed) {
             return;
         }
+        LOG.info("the process was told to end; stopping");
         callOff.call();
         CompletableFuture<@Nullable HadronNode> starting = node.get();
         HadronNode started = starting == null ? null : starting.join();
         if (started != null) {
             started.close();
         }
-        Runtime.getRuntime().halt(0);
+        StandardError.halt(0);
     }
 
     /**

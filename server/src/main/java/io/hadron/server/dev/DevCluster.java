@@ -3,6 +3,7 @@ package io.hadron.server.dev;
 import io.hadron.proto.wire.StatusResponse;
 import io.hadron.server.cluster.StatusProbe;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.logging.StandardError;
 import io.hadron.server.session.OutOfMemory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ public final class DevCluster {
                                 .name("stop")
                                 .unstarted(() -> {
                                     stop();
-                                    Runtime.getRuntime().halt(exitCode);
+                                    StandardError.halt(exitCode);
                                 }));
         try {
             start();

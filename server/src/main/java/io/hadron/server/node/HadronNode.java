@@ -9,6 +9,7 @@ import io.hadron.server.admin.AdminServer;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.logging.StandardError;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.network.NetworkServer;
 import io.hadron.server.network.NodeGreeting;
@@ -108,6 +109,10 @@ public final class HadronNode implements AutoCloseable {
 
     private void openAdminPort() throws NodeStartException {
         if (config.admin().enabled()) {
+            metrics.counter(
+                    "hadron.log.dropped.lines",
+                    "Log lines that nobody read in time",
+                    StandardError::droppedLines);
             admin =
                     openPort(
                             () ->

@@ -1,6 +1,7 @@
 package io.hadron.server.node;
 
 import io.hadron.raft.machine.NewerLevelException;
+import io.hadron.server.logging.StandardError;
 import io.hadron.server.session.OutOfMemory;
 import io.hadron.server.shard.ShardWatch;
 import io.hadron.storage.StorageFault;
@@ -44,7 +45,7 @@ public final class Halt {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(SHARD_HANGS);
+        StandardError.halt(SHARD_HANGS);
     }
 
     private static void dump() {
@@ -59,7 +60,7 @@ public final class Halt {
                 fault.where(),
                 fault.what(),
                 fault.cause());
-        Runtime.getRuntime().halt(STORAGE_FAILED);
+        StandardError.halt(STORAGE_FAILED);
     }
 
     static void controller(Throwable cause) {
@@ -69,7 +70,7 @@ public final class Halt {
         } else {
             LOG.error("the cluster controller failed; halting", cause);
         }
-        Runtime.getRuntime().halt(CONTROLLER_FAILED);
+        StandardError.halt(CONTROLLER_FAILED);
     }
 
     static void defect(Throwable cause) {
@@ -77,9 +78,9 @@ public final class Halt {
         if (cause instanceof StoreClosedException) {
             // A shard may see the closed store before the store reports its fault.
             LOG.error("storage failed; halting", cause);
-            Runtime.getRuntime().halt(STORAGE_FAILED);
+            StandardError.halt(STORAGE_FAILED);
         }
         LOG.error("halting after a defect, before it can do harm; please report it", cause);
-        Runtime.getRuntime().halt(DEFECT);
+        StandardError.halt(DEFECT);
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.server.session;
 
+import io.hadron.server.logging.StandardError;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,7 @@ public final class OutOfMemory {
             LOG.error(
                     "out of memory: halting, so that other nodes lead instead; see Memory in the operations guide",
                     failure);
-            Runtime.getRuntime().halt(EXIT_CODE);
+            StandardError.halt(EXIT_CODE);
         }
     }
 
