@@ -9,6 +9,7 @@ import io.hadron.server.config.ServerConfig;
 import io.hadron.server.dev.DevCluster;
 import io.hadron.server.dev.DevLayout;
 import io.hadron.server.logging.LogSetup;
+import io.hadron.server.logging.StandardError;
 import io.hadron.server.node.ControllerRecovery;
 import io.hadron.server.node.HadronNode;
 import io.hadron.server.node.NodeStartException;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -57,6 +59,8 @@ public final class ServerMain {
         OutOfMemory.endsProcess();
         if (args.length > 0 && (args[0].equals("dev") || args[0].equals("start"))) {
             STOP.arm();
+            StandardError.decouple();
+            Hangup.handle();
         }
         NameLookups.shorten();
         int code =
@@ -72,6 +76,7 @@ public final class ServerMain {
                         })
                         .execute(args.length == 0 ? new String[] {"--help"} : args);
         STOP.disarm();
+        StandardError.drain();
         System.exit(code);
     }
 
@@ -361,15 +366,18 @@ public final class ServerMain {
             return 0;
         }
         long millis = (System.nanoTime() - begun) / 1_000_000;
-        System.out.printf(
-                "ready hadron://%s:%d http://%s:%d data=%s pid=%d in %d ms%n",
-                HostPort.inAddress(config.listen().hostForClients()),
-                node.port(),
-                HostPort.inAddress(config.admin().host()),
-                node.adminPort(),
-                config.node().data(),
-                ProcessHandle.current().pid(),
-                millis);
+        // One write, so that a script never reads half of the line.
+        System.out.print(
+                String.format(
+                        Locale.ROOT,
+                        "ready hadron://%s:%d http://%s:%d data=%s pid=%d in %d ms%n",
+                        HostPort.inAddress(config.listen().hostForClients()),
+                        node.port(),
+                        HostPort.inAddress(config.admin().host()),
+                        node.adminPort(),
+                        config.node().data(),
+                        ProcessHandle.current().pid(),
+                        millis));
         new CountDownLatch(1).await();
         return 0;
     }
