@@ -8,6 +8,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer. See hadron node list."
 
+      # With service discovery, a node that is gone has no target, so its "up" is missing instead of 0.
+      - alert: HadronAllNodesGone
+        expr: absent(up{job="hadron"} == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of Hadron answers, or none is found. Check the nodes and the scrape configuration."
+
       - alert: HadronDiskLow
         expr: hadron_store_space{state=~"low|full"} == 1
         labels: {severity: critical}
@@ -37,6 +45,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has found a damaged batch. Check its disk."
+
+      - alert: HadronLogLinesDropped
+        expr: increase(hadron_log_dropped_lines_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} drops log lines. Check the program that reads its standard error."
 
       - alert: HadronPeerDown
         expr: hadron_peer_up == 0
