@@ -418,6 +418,17 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return log;
     }
 
+    /** The system's clock has jumped: the timers for delays are set anew. Any thread. */
+    public void clockJumped() {
+        log.shard()
+                .execute(() -> {
+                    leader.queueFlush();
+                    if (pipelines != null) {
+                        pipelines.queueFlush();
+                    }
+                });
+    }
+
     LeadingMachine leader() {
         return leader;
     }

@@ -1,11 +1,11 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.LogServices;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
-import java.time.InstantSource;
 
 /**
  * Services that all consumer controllers of a node share.
@@ -19,4 +19,4 @@ public record ConsumerServices(
         BufferPool buffers,
         ReadMemory memory,
         TrafficObserver traffic,
-        InstantSource clock) {}
+        StreamClock clock) {}

@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.Failures;
@@ -19,7 +20,6 @@ import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.wire.Failure;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -43,7 +43,7 @@ final class DeadLetterPublisher {
             DeadLetterRoute route,
             BufferPool buffers,
             TrafficObserver traffic,
-            InstantSource clock,
+            StreamClock clock,
             Function<ObjectId, String> groupName) {}
 
     private final StreamController partition;
@@ -138,7 +138,7 @@ final class DeadLetterPublisher {
                         producerId(letter.group()),
                         (short) letter.id().generation(),
                         (int) (letter.id().sequence() & Integer.MAX_VALUE));
-        long now = services.clock().millis();
+        long now = services.clock().wallMs();
         Payload batch;
         try {
             batch =

@@ -73,7 +73,7 @@ public record DelayedMessages(
             while (records.next()) {
                 long offset = records.record().offset();
                 long dueMs = RecordScreen.dueMs(view, records.record());
-                if (dueMs > controller.leader().nowMs() && !report.isCancelled(offset)) {
+                if (dueMs > controller.leader().wallMs() && !report.isCancelled(offset)) {
                     page.addOffsets(offset).addDueMs(dueMs);
                 }
             }

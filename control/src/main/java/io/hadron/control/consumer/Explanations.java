@@ -57,7 +57,7 @@ public record Explanations(
                     offset,
                     found ->
                             then.accept(
-                                    found.dueMs() > controller.leader().nowMs()
+                                    found.dueMs() > controller.leader().wallMs()
                                             ? describe(
                                                     new OffsetFate.Delayed(found.dueMs()),
                                                     group,
@@ -80,7 +80,7 @@ public record Explanations(
                     BlockedKey.newBuilder()
                             .setOffset(lane.first())
                             .setBehind(lane.behind())
-                            .setSinceMs(lane.sinceMs())
+                            .setSinceMs(controller.machine().toWall(lane.sinceMs()))
                             .setState(stateOf(lane.first())));
         }
         nameKeys(figures, 0, then);
@@ -106,12 +106,16 @@ public record Explanations(
         return controller.isLeading() ? controller.machine().explain(group.id(), offset) : null;
     }
 
+    private Instant time(long machineMs) {
+        return Instant.ofEpochMilli(controller.machine().toWall(machineMs));
+    }
+
     private String stateOf(long offset) {
         OffsetFate fate = fateOf(offset);
         return fate == null ? "" : describe(fate, group, controller.partition(), offset).getText();
     }
 
-    private static ExplainResponse describe(
+    private ExplainResponse describe(
             OffsetFate fate, GroupInfo group, StreamController partition, long offset) {
         IntentTable intents = partition.intents();
         return switch (fate) {
@@ -124,7 +128,7 @@ public record Explanations(
                     answer(
                             "BEHIND_KEY",
                             "waits since "
-                                    + Instant.ofEpochMilli(behind.sinceMs())
+                                    + time(behind.sinceMs())
                                     + " for offset "
                                     + behind.first());
             case OffsetFate.Delayed delayed ->
@@ -165,7 +169,7 @@ public record Explanations(
                             "member "
                                     + flight.member()
                                     + " holds it since "
-                                    + Instant.ofEpochMilli(flight.sinceMs())
+                                    + time(flight.sinceMs())
                                     + ", attempt "
                                     + flight.attempt());
             case OffsetFate.Waiting waiting ->
@@ -175,8 +179,7 @@ public record Explanations(
                                     + waiting.attempts()
                                     + " attempts"
                                     + (waiting.notBeforeMs() > 0
-                                            ? ", not before "
-                                                    + Instant.ofEpochMilli(waiting.notBeforeMs())
+                                            ? ", not before " + time(waiting.notBeforeMs())
                                             : "")
                                     + (waiting.paused() ? "; the group is paused" : ""));
             case OffsetFate.DeadLettering letter ->

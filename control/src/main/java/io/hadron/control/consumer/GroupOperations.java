@@ -176,7 +176,8 @@ public final class GroupOperations {
                                         written < 0
                                                 ? 0
                                                 : Math.max(
-                                                        0, controller.leader().nowMs() - written)));
+                                                        0,
+                                                        controller.leader().wallMs() - written)));
     }
 
     private static void fill(

@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.MachineDeadline;
@@ -22,7 +23,6 @@ import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class LeadingMachine {
     private final StreamController partition;
     private final ReplicaLog log;
     private final Shard shard;
-    private final InstantSource clock;
+    private final StreamClock clock;
     private final IntSupplier featureLevel;
     private final Performer performer;
     private final PendingEffects pending = new PendingEffects();
@@ -225,6 +225,7 @@ final class LeadingMachine {
     boolean screen(DeliveryPlan plan, ScreenedBatches read) {
         ConsumerStep step;
         try {
+            journal.machine().wallAhead(clock.wallAheadMs());
             step = journal.machine().screen(plan, read, clock.millis());
         } catch (RuntimeException e) {
             tripped(e);
@@ -246,8 +247,9 @@ final class LeadingMachine {
         }
     }
 
-    long nowMs() {
-        return clock.millis();
+    /** The system's clock, for comparisons with the times of records. */
+    long wallMs() {
+        return clock.wallMs();
     }
 
     /** For reading only. */
@@ -343,6 +345,7 @@ final class LeadingMachine {
             return;
         }
         journal.machine().countsTakes(featureLevel.getAsInt() >= TAKES_LEVEL);
+        journal.machine().wallAhead(clock.wallAheadMs());
         performer.handOut();
         // Inputs up to here are part of this flush; later ones may queue the next.
         flushQueued = false;
@@ -362,6 +365,7 @@ final class LeadingMachine {
     }
 
     private void due() {
+        journal.machine().wallAhead(clock.wallAheadMs());
         step(new ConsumerInput.TimePassed());
         queueFlush();
     }

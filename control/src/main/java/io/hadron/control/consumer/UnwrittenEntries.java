@@ -1,10 +1,10 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.core.consumer.ConsumerEntry;
 import io.hadron.core.consumer.ConsumerStep;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ final class UnwrittenEntries {
 
     private final ConsumerJournal journal;
     private final Shard shard;
-    private final InstantSource clock;
+    private final StreamClock clock;
     private final Runnable flush;
     private final List<ConsumerEntry> entries = new ArrayList<>();
     private boolean awaited;
@@ -29,7 +29,7 @@ final class UnwrittenEntries {
     /**
      * @param flush asks for {@link #write} at the end of a turn
      */
-    UnwrittenEntries(ConsumerJournal journal, Shard shard, InstantSource clock, Runnable flush) {
+    UnwrittenEntries(ConsumerJournal journal, Shard shard, StreamClock clock, Runnable flush) {
         this.journal = journal;
         this.shard = shard;
         this.clock = clock;
@@ -87,7 +87,7 @@ final class UnwrittenEntries {
     private void record(List<ConsumerEntry> part) {
         byte[] bytes = journal.machine().encode(part);
         if (bytes.length <= RECORD_BYTES || part.size() == 1) {
-            journal.append(bytes, clock.millis());
+            journal.append(bytes, clock.wallMs());
         } else {
             record(part.subList(0, part.size() / 2));
             record(part.subList(part.size() / 2, part.size()));

@@ -110,6 +110,11 @@ public final class Partitions {
         }
     }
 
+    /** Tells the controllers that wait for a time of the system's clock that it has jumped. */
+    public void clockJumped() {
+        consumersByGroup.values().forEach(ConsumerController::clockJumped);
+    }
+
     /** The logs of all open control groups. */
     public List<ReplicaLog> logs() {
         List<ReplicaLog> logs = new ArrayList<>();

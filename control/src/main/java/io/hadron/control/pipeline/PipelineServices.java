@@ -1,11 +1,11 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.core.model.TargetPartition;
-import java.time.InstantSource;
 import java.util.function.BiConsumer;
 
 /**
@@ -20,4 +20,4 @@ public record PipelineServices(
         LogReader reader,
         ReadMemory memory,
         TrafficObserver traffic,
-        InstantSource clock) {}
+        StreamClock clock) {}

@@ -250,6 +250,7 @@ public final class PipelineTerm {
     private void flush() {
         long now = writer.nowMs();
         machine.desk().expire(now);
+        machine.wallAhead(writer.services.clock().wallAheadMs());
         machine.wake(now);
         pumps.values().forEach(StartPump::run);
         List<Task> tasks = machine.desk().offer(TASKS_PER_TURN, now);

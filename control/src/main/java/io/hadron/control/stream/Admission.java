@@ -13,7 +13,6 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
-import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +34,11 @@ final class Admission {
 
     private final StreamController partition;
     private final PartitionMachine machine;
-    private final InstantSource clock;
+    private final StreamClock clock;
     private final AckTracker<Ticket> acks = new AckTracker<>();
     private boolean expiryScheduled;
 
-    Admission(StreamController partition, PartitionMachine machine, InstantSource clock) {
+    Admission(StreamController partition, PartitionMachine machine, StreamClock clock) {
         this.partition = partition;
         this.machine = machine;
         this.clock = clock;
@@ -63,7 +62,7 @@ final class Admission {
             if (known != null
                     && ids != null
                     && outcome instanceof AppendOutcome.Appended appended) {
-                ids.addTo(known.index(), appended.baseOffset(), clock.millis());
+                ids.addTo(known.index(), appended.baseOffset(), clock.wallMs());
             }
         } catch (RuntimeException e) {
             // Any other request could trigger the defect again, so the group stops.

@@ -5,7 +5,6 @@ import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.Marker;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.proto.wire.peer.TxDecision;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +35,7 @@ final class PartitionParticipant {
     private record Confirmation(long controller, long transaction) {}
 
     private final StreamController partition;
-    private final InstantSource clock;
+    private final StreamClock clock;
     private final TransactionOutbox outbox;
     private final Inquiry inquiry;
 
@@ -132,7 +131,7 @@ final class PartitionParticipant {
                 .transactions()
                 .append(
                         new Marker(kept, dropped),
-                        clock.millis(),
+                        clock.wallMs(),
                         () ->
                                 due.forEach(each ->
                                         outbox.to(each.controller(), 0)

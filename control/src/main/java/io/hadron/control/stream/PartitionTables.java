@@ -68,7 +68,7 @@ final class PartitionTables {
     void replicated(StoredBatch batch) {
         transactions.logged(view.wrap(batch.payload().bytes(), 0));
         if (ids != null) {
-            ids.logged(view, clock.millis());
+            ids.logged(view, clock.wallMs());
         }
         if (!batch.control()) {
             machine.logged(ProducerState.info(view), batch.baseOffset());

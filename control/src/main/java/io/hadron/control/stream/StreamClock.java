@@ -2,13 +2,28 @@ package io.hadron.control.stream;
 
 import java.time.InstantSource;
 
-/** The clock for partitions. Thread-safe. */
+/**
+ * The clock for partitions. {@link #millis} never jumps, and measures durations. {@link #wallMs}
+ * follows the system's clock, and is for points in time that others write or read. Thread-safe.
+ */
 public interface StreamClock extends InstantSource {
     /**
      * Returns the timestamp before which retention may delete records, in milliseconds since 1970.
      * Records from then on are certainly younger than {@code retentionMs}.
      */
     long keptFrom(long retentionMs);
+
+    /**
+     * How far the system's clock is ahead of {@link #millis}. Changes only when that clock jumps.
+     */
+    default long wallAheadMs() {
+        return 0;
+    }
+
+    /** The system's clock, in milliseconds since 1970. */
+    default long wallMs() {
+        return millis() + wallAheadMs();
+    }
 
     /** A clock that is assumed to be correct. */
     static StreamClock of(InstantSource clock) {

@@ -205,7 +205,7 @@ public final class StreamController implements LogListener {
      * leader found.
      */
     public long endSince(long timeMs) {
-        return timeMs < servesSinceMs
+        return timeMs < servesSinceMs + services.clock().wallAheadMs()
                 ? Math.min(endWhenServing, log.committedEnd())
                 : log.committedEnd();
     }

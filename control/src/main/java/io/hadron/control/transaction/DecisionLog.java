@@ -1,9 +1,9 @@
 package io.hadron.control.transaction;
 
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.transaction.TransactionEntry;
 import io.hadron.core.transaction.TransactionEntryCodec;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,7 +24,7 @@ final class DecisionLog {
     private record Barrier(long batch, Runnable passed, Runnable lost) {}
 
     private final StreamController partition;
-    private final InstantSource clock;
+    private final StreamClock clock;
     private final Consumer<TransactionEntry> onCommitted;
     private final Deque<Barrier> barriers = new ArrayDeque<>();
     private List<TransactionEntry> entries = new ArrayList<>();
@@ -35,9 +35,7 @@ final class DecisionLog {
     private boolean stopped;
 
     DecisionLog(
-            StreamController partition,
-            InstantSource clock,
-            Consumer<TransactionEntry> onCommitted) {
+            StreamController partition, StreamClock clock, Consumer<TransactionEntry> onCommitted) {
         this.partition = partition;
         this.clock = clock;
         this.onCommitted = onCommitted;
@@ -95,7 +93,7 @@ final class DecisionLog {
         long number = batches++;
         entries = new ArrayList<>();
         bytes = 0;
-        partition.transactions().append(written, clock.millis(), () -> committed(number, written));
+        partition.transactions().append(written, clock.wallMs(), () -> committed(number, written));
     }
 
     private void committed(long batch, List<TransactionEntry> written) {

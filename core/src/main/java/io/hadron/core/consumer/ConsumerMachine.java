@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Time.</b> {@code nowMs} is in milliseconds since 1970. It must come from a clock that does
  * not jump while the driver lives: the wall clock at its start plus the monotonic time since. The
- * machine's own time never goes back, not even behind the last time in its log. Delays can
- * therefore only become shorter if a new leader's clock is ahead of the old leader's.
+ * machine's own time never goes back, not even behind the last time in its log. Back-offs can
+ * therefore only become shorter if a new leader's clock is ahead of the old leader's. The delays of
+ * publishers follow the wall clock: see {@link #wallAhead}.
  */
 public final class ConsumerMachine {
 
@@ -130,6 +131,18 @@ public final class ConsumerMachine {
         countsTakes = understood;
     }
 
+    /** Sets how far the wall clock is ahead of the driver's clock; negative if behind. */
+    public void wallAhead(long aheadMs) {
+        if (clock != null) {
+            clock.wallAhead(aheadMs);
+        }
+    }
+
+    /** Converts a time of a report to the wall clock. */
+    public long toWall(long machineMs) {
+        return clock == null ? machineMs : clock.toWall(machineMs);
+    }
+
     /** Handles one input. */
     public ConsumerStep step(ConsumerInput input, long nowMs) {
         Turn turn = new Turn(state, leading().advance(nowMs));
@@ -159,7 +172,7 @@ public final class ConsumerMachine {
             case ConsumerInput.TimePassed in ->
                     forEachGroup((group, leader) -> {
                         TakeBack.late(turn, group, leader);
-                        Delays.release(turn, group, nowMs);
+                        Delays.release(turn, group, leading().driverToWall(nowMs));
                     });
         }
         askForCopies(turn);
@@ -253,7 +266,7 @@ public final class ConsumerMachine {
         GroupState group = state.group(plan.group());
         if (group != null
                 && plan.equals(leader(group.id()).openPlan())
-                && !Screening.screen(turn, group, plan, read, nowMs)) {
+                && !Screening.screen(turn, group, plan, read, leading().driverToWall(nowMs))) {
             return null;
         }
         close(plan);
@@ -293,7 +306,8 @@ public final class ConsumerMachine {
         forEachGroup((group, leader) -> {
             long due = group.paused() ? Long.MAX_VALUE : group.waiting().nextDueAfter(time.nowMs());
             next[0] = Math.min(next[0], time.toDriver(Math.min(due, leader.takeBackFromMs())));
-            next[0] = Math.min(next[0], Delays.nextMs(group, time.toDriver(time.nowMs())));
+            long delayMs = Delays.nextMs(group, time.toWall(time.nowMs()));
+            next[0] = Math.min(next[0], time.wallToDriver(delayMs));
         });
         return next[0];
     }

@@ -3,7 +3,7 @@ package io.hadron.core.consumer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides on the end of delays. All times are those of the driver's clock. */
+/** Decides on the end of delays. All times are those of the wall clock. */
 final class Delays {
     /** Delays end on multiples of this time, so that many share an entry. */
     private static final long STEP_MS = 20;

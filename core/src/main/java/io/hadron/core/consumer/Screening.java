@@ -23,7 +23,7 @@ final class Screening {
     /**
      * Screens the records of a plan.
      *
-     * @param wallMs the driver's time. The machine's time may be ahead, and would end delays early
+     * @param wallMs the wall clock. The machine's time may be ahead, and would end delays early
      * @return whether the plan has ended; otherwise nothing has changed, and it may be delivered
      */
     static boolean screen(

@@ -285,17 +285,21 @@ public final class PipelineMachine {
         }
     }
 
+    /** Sets how far the wall clock is ahead of the driver's clock; negative if behind. */
+    public void wallAhead(long aheadMs) {
+        leading().clock.wallAhead(aheadMs);
+    }
+
     /**
      * Ends the delays of events that are over. They follow the wall clock, not the machine's time.
      */
     public void wake(long driverMs) {
+        long wallMs = leading().clock.driverToWall(driverMs);
         for (Pipeline pipeline : state.pipelines.values()) {
-            if (wakeMs(pipeline) <= driverMs) {
+            if (wakeMs(pipeline) <= wallMs) {
                 leading()
                         .record
-                        .decide(
-                                new Woken(
-                                        pipeline.id, driverMs, leading().clock.advance(driverMs)));
+                        .decide(new Woken(pipeline.id, wallMs, leading().clock.advance(driverMs)));
             }
         }
     }
@@ -313,7 +317,7 @@ public final class PipelineMachine {
     public long nextDeadlineMs() {
         long next = leading().clock.toDriver(leading().desk.nextDeadlineMs());
         for (Pipeline pipeline : state.pipelines.values()) {
-            next = Math.min(next, wakeMs(pipeline));
+            next = Math.min(next, leading().clock.wallToDriver(wakeMs(pipeline)));
         }
         return next;
     }

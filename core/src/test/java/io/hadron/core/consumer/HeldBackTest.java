@@ -312,6 +312,39 @@ class HeldBackTest {
     }
 
     @Test
+    void delaysFollowAWallClockThatWasSetBack() {
+        now += 10 * LATER;
+        start(null, 10, 100);
+        machine.wallAhead(-2 * LATER);
+        records.add(new ScreenedRecord(0, 0, now - LATER));
+        publish(".");
+        assertThat(push()).containsExactly(1L);
+        ack(1);
+        assertThat(machine.nextDeadlineMs()).isLessThanOrEqualTo(now + LATER);
+        after(LATER - 1);
+        assertThat(push()).isEmpty();
+        after(1);
+        assertThat(push()).containsExactly(0L);
+    }
+
+    @Test
+    void aWallClockThatJumpsAheadEndsDelaysButNoTimeLimit() {
+        start(null, 10, 100);
+        publish("A.");
+        assertThat(push()).containsExactly(1L);
+        machine.wallAhead(1_000 * LATER);
+        assertThat(machine.nextDeadlineMs()).isLessThan(now);
+        after(0);
+        assertThat(push()).containsExactly(0L, 1L);
+        assertThat(machine.explain(GROUP, 1))
+                .isInstanceOfSatisfying(
+                        OffsetFate.InFlight.class,
+                        held ->
+                                assertThat(machine.toWall(held.sinceMs()))
+                                        .isEqualTo(now + 1_000 * LATER));
+    }
+
+    @Test
     void aClockThatWasAheadDoesNotEndDelaysEarly() {
         start(null, 10, 100);
         now += 10 * LATER;

@@ -23,14 +23,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node's clock. {@link #millis} never jumps: it is the wall time at the start of the process,
- * plus the steady time since. The age of records follows {@link RetentionTime}, whose state is kept
- * in the file {@code clock}. Any thread.
+ * plus the steady time since. {@link #wallMs} is the system's clock, which jumps when it is set or
+ * the machine wakes from a suspend. The age of records follows {@link RetentionTime}, whose state
+ * is kept in the file {@code clock}. Any thread.
  */
 public final class NodeClock implements StreamClock {
     private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
 
     private static final String FILE = "clock";
     private static final long SAVE_MS = 60_000;
+    private static final long WATCH_MS = 1_000;
+
+    /** Smaller differences come from reading two clocks one after the other. */
+    private static final long NOISE_MS = 2;
+
+    /** The smallest jump that is logged, and for which timers are set anew. */
+    private static final long JUMP_MS = 500;
 
     /** Difference from the other nodes' clocks above which the log warns. */
     private static final long APART_MS = 5 * 60_000;
@@ -41,6 +49,8 @@ public final class NodeClock implements StreamClock {
     private final long aheadOfSteadyMs;
     private final RetentionTime time;
     private final ReentrantLock saving = new ReentrantLock();
+    private volatile long wallAheadMs;
+    private long watchedAheadMs;
     private boolean saidApart;
 
     /**
@@ -66,8 +76,12 @@ public final class NodeClock implements StreamClock {
         }
     }
 
-    /** Starts the clock of the node with this directory, and saves it from now on. */
-    public static NodeClock start(Path data, ScheduledExecutorService timer) {
+    /**
+     * Starts the clock of the node with this directory, and saves it from now on.
+     *
+     * @param jumped runs after each jump of the system's clock
+     */
+    public static NodeClock start(Path data, ScheduledExecutorService timer, Runnable jumped) {
         NodeClock clock =
                 new NodeClock(
                         data,
@@ -79,7 +93,41 @@ public final class NodeClock implements StreamClock {
                 0,
                 SAVE_MS,
                 TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                () -> clock.watch(jumped), WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
         return clock;
+    }
+
+    /** Reports a jump of the system's clock since the last call. One thread at a time. */
+    void watch(Runnable jumped) {
+        long jumpMs = wallAheadMs() - watchedAheadMs;
+        if (Math.abs(jumpMs) < JUMP_MS) {
+            return;
+        }
+        watchedAheadMs += jumpMs;
+        LOG.warn(
+                "the system's clock has jumped {} by {}: it was set, or the machine was suspended."
+                        + " Delayed messages follow the new time; time limits and back-offs keep their length",
+                jumpMs > 0 ? "ahead" : "back",
+                Duration.ofMillis(Math.abs(jumpMs)));
+        jumped.run();
+    }
+
+    @Override
+    public long wallAheadMs() {
+        long known = wallAheadMs;
+        long before = millis();
+        long wall = wallMs.getAsLong();
+        if (Math.abs(wall - before - known) <= NOISE_MS) {
+            return known;
+        }
+        // The thread may have been paused between the two readings.
+        long least = wall - millis();
+        if (known < least - NOISE_MS || known > wall - before + NOISE_MS) {
+            wallAheadMs = least;
+            return least;
+        }
+        return known;
     }
 
     private RetentionTime load(long now, long steady) {
@@ -164,8 +212,8 @@ public final class NodeClock implements StreamClock {
         time.heard(node, otherMs, steadyMs.getAsLong());
     }
 
-    /** The system's clock, which other nodes are told. */
-    long wallMs() {
+    @Override
+    public long wallMs() {
         return wallMs.getAsLong();
     }
 

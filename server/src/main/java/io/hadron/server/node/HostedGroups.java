@@ -54,7 +54,8 @@ record HostedGroups(
         TrafficMeters traffic =
                 new TrafficMeters(metrics, new TransactionMeters(metrics, partitions));
         metrics.byStream().source(new StreamSample(partitions, storage.store()));
-        NodeClock clock = NodeClock.start(config.node().data(), storage.timer());
+        NodeClock clock =
+                NodeClock.start(config.node().data(), storage.timer(), partitions::clockJumped);
         metrics.gauge(
                 "hadron.clock.ahead.seconds",
                 "How far the clock is ahead of those of the other nodes",

@@ -162,7 +162,7 @@ final class PartitionBench implements AutoCloseable {
                                                 deliveredBytes.addAndGet(bytes);
                                             }
                                         },
-                                        InstantSource.system())));
+                                        clock)));
     }
 
     /** The partition's clock, which a test may replace. */
@@ -177,6 +177,11 @@ final class PartitionBench implements AutoCloseable {
         @Override
         public long keptFrom(long retentionMs) {
             return now.keptFrom(retentionMs);
+        }
+
+        @Override
+        public long wallAheadMs() {
+            return now.wallAheadMs();
         }
     }
 

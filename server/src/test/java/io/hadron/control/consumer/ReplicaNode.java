@@ -125,7 +125,7 @@ final class ReplicaNode {
                             buffers,
                             new ReadMemory(64 << 20),
                             TrafficObserver.NONE,
-                            InstantSource.system());
+                            StreamClock.of(InstantSource.system()));
             consumers = on(shard, this::open);
             on(
                     shard,

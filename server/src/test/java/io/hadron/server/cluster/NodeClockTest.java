@@ -1,5 +1,7 @@
 package io.hadron.server.cluster;
 
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.NodeId;
@@ -17,6 +19,7 @@ class NodeClockTest {
 
     private long wall = 20_000 * DAY;
     private long steady = 5;
+    private long pauseMs;
 
     private NodeClock start() {
         return new NodeClock(data, () -> wall, () -> steady);
@@ -28,7 +31,34 @@ class NodeClockTest {
     }
 
     @Test
-    void delaysDoNotSeeThatTheClockIsSet() {
+    void aJumpInEitherDirectionIsFollowedAndReportedOnce() {
+        NodeClock clock = start();
+        List<Long> reports = new ArrayList<>();
+        for (long jump : new long[] {0, -2 * HOUR, 0, 5 * HOUR, 0}) {
+            pass(1_000);
+            wall += jump;
+            assertThat(clock.millis() + clock.wallAheadMs()).isEqualTo(wall);
+            clock.watch(() -> reports.add(clock.wallAheadMs()));
+        }
+        assertThat(reports).containsExactly(-2 * HOUR, 3 * HOUR);
+    }
+
+    @Test
+    void aPauseBetweenTwoReadingsIsNoJump() {
+        NodeClock clock =
+                new NodeClock(
+                        data,
+                        () -> {
+                            pass(pauseMs);
+                            return wall;
+                        },
+                        () -> steady);
+        pauseMs = 5_000;
+        assertThat(clock.wallAheadMs()).isZero();
+    }
+
+    @Test
+    void durationsDoNotSeeThatTheClockIsSet() {
         NodeClock clock = start();
         long began = clock.millis();
         pass(HOUR);
