@@ -142,7 +142,8 @@ public final class Search implements AutoCloseable {
             }
             if (told.add(target.toString())) {
                 LOG.warn(
-                        "another cluster answers at {}, where this node expected a member of its own",
+                        "another cluster answers at {}, where this node expected a member of its own;"
+                                + " check cluster.join",
                         target);
             }
         } catch (IOException e) {

@@ -84,6 +84,8 @@ final class OldCopyCheck implements ControllerListener {
                 if (state.nodes().stream().anyMatch(this::isOther)) {
                     search = new Search(config, self.clusterId(), whereabouts);
                     check(search);
+                } else if (!state.nodes().isEmpty() && !config.cluster().join().isEmpty()) {
+                    warnOfJoin();
                 }
             }
         } catch (NodeStartException e) {
@@ -104,6 +106,16 @@ final class OldCopyCheck implements ControllerListener {
     @Override
     public void onReplaced(MetadataView state) {
         listener.onReplaced(state);
+    }
+
+    private void warnOfJoin() {
+        LOG.warn(
+                "cluster.join ({}) has no effect: this node is the only member of the cluster {} in {}."
+                        + " To join another cluster, stop the node, move that directory away, and start it"
+                        + " again; its streams do not come along. Otherwise remove cluster.join",
+                config.cluster().join(),
+                self.clusterId(),
+                config.node().data());
     }
 
     private boolean isOther(NodeInfo node) {
