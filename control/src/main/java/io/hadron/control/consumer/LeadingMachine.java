@@ -247,6 +247,11 @@ final class LeadingMachine {
         }
     }
 
+    /** The steady clock, for time limits. */
+    long nowMs() {
+        return clock.millis();
+    }
+
     /** The system's clock, for comparisons with the times of records. */
     long wallMs() {
         return clock.wallMs();
