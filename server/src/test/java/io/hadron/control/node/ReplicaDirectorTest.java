@@ -130,7 +130,7 @@ class ReplicaDirectorTest {
                         buffers,
                         new ReadMemory(1 << 20),
                         TrafficObserver.NONE,
-                        clock),
+                        StreamClock.of(clock)),
                 command ->
                         CompletableFuture.completedFuture(new SubmitResult.Unavailable("nobody")),
                 (delayMs, action) ->
