@@ -2,6 +2,8 @@ package io.hadron.cli.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CommandFailure;
@@ -25,18 +27,34 @@ import org.jspecify.annotations.Nullable;
 final class CsvSource implements EventSource {
     static final String NOT_UTF8 =
             "not UTF-8 text; convert the file, for instance with iconv -f WINDOWS-1252 -t UTF-8";
+    private static final String TITLE =
+            "; if a title or a comment stands above the header, pass over it with --skip-lines N";
     private static final String SEPARATORS = ",;\t|";
 
     private final LineReader lines;
     private final int longestRow;
     private final Function<byte[], Event> toEvent;
+    private final int skipLines;
+    private final Consumer<String> say;
     private char separator;
+
+    /** The header has a space after each separator. */
+    private boolean spaced;
+
+    private boolean pastFirstRow;
     private List<String> columns = List.of();
     private CharBuffer unread = CharBuffer.allocate(0);
     private long position;
     private long rowStart;
 
-    CsvSource(LineReader lines, int longestRow, Function<byte[], Event> toEvent) {
+    CsvSource(
+            LineReader lines,
+            int longestRow,
+            Function<byte[], Event> toEvent,
+            int skipLines,
+            Consumer<String> say) {
+        this.skipLines = skipLines;
+        this.say = say;
         this.lines = lines;
         this.longestRow = longestRow;
         this.toEvent = toEvent;
@@ -46,6 +64,9 @@ final class CsvSource implements EventSource {
     public @Nullable Event next() {
         try {
             while (beginRow()) {
+                if (position <= skipLines) {
+                    continue;
+                }
                 if (columns.isEmpty()) {
                     readHeader();
                     continue;
@@ -91,10 +112,6 @@ final class CsvSource implements EventSource {
                             ? NOT_UTF8
                             : "a zero byte; convert UTF-16 with iconv -f UTF-16 -t UTF-8");
         }
-        if (text.indexOf('\r') >= 0) {
-            throw new IOException(
-                    "a carriage return inside the line; tr '\\r' '\\n' converts such line ends");
-        }
         if (lines.consumed() - rowStart > longestRow) {
             throw new IOException(
                     "the row is too long for a record; a closing quote may be missing");
@@ -110,11 +127,29 @@ final class CsvSource implements EventSource {
             return;
         }
         separator = declared ? first.charAt("sep=".length()) : separatorOf(first);
-        columns = cells().stream().map(String::strip).toList();
+        String bare = unread.toString().replaceAll("\"[^\"]*\"", "q").stripTrailing();
+        spaced =
+                bare.contains(separator + " ")
+                        && !Pattern.compile(Pattern.quote("" + separator) + "[^ ]")
+                                .matcher(bare)
+                                .find();
+        List<String> names = new ArrayList<>(cells().stream().map(String::strip).toList());
+        while (!names.isEmpty() && names.getLast().isEmpty()) {
+            names.removeLast();
+        }
+        columns = names;
+        if (bare.startsWith("# ") || bare.startsWith("//")) {
+            say.accept(
+                    "Line "
+                            + position
+                            + " looks like a comment, but is taken as the header"
+                            + TITLE
+                            + ".");
+        }
         Set<String> seen = new HashSet<>();
         for (String column : columns) {
             if (!seen.add(column)) {
-                throw new IOException("the header has the column '" + column + "' twice");
+                throw new IOException("the header has the column '" + column + "' twice" + TITLE);
             }
         }
     }
@@ -135,6 +170,9 @@ final class CsvSource implements EventSource {
     private List<String> cells() throws IOException {
         List<String> cells = new ArrayList<>();
         do {
+            if (spaced && !cells.isEmpty() && unread.charAt(0) == ' ') {
+                unread.get();
+            }
             cells.add(cell());
         } while (unread.get() != '\n');
         return cells;
@@ -174,10 +212,28 @@ final class CsvSource implements EventSource {
     }
 
     private byte[] json(List<String> cells) throws IOException {
+        while (cells.size() > columns.size() && cells.getLast().isBlank()) {
+            cells.removeLast();
+        }
         if (cells.size() != columns.size()) {
             throw new IOException(
-                    "the row has " + cells.size() + " columns, the header " + columns.size());
+                    "the row has "
+                            + cells.size()
+                            + " columns, the header "
+                            + columns.size()
+                            + (cells.getFirst().startsWith("#")
+                                    ? "; remove this line if it is a comment"
+                                    : pastFirstRow ? "" : TITLE));
         }
+        if (!pastFirstRow && cells.size() == 1 && cells.getFirst().matches("(?s).*[;\\t|].*")) {
+            say.accept(
+                    "The header has one column, but line "
+                            + position
+                            + " seems to have more"
+                            + TITLE
+                            + ".");
+        }
+        pastFirstRow = true;
         ObjectNode row = Json.object();
         for (int i = 0; i < cells.size(); i++) {
             row.put(columns.get(i), cells.get(i));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A field of JSON objects: its name, or names with dots for a nested field. */
-record JsonField(String path) {
+record JsonField(String path, boolean anyCase) {
     private static final int NAMED_FIELDS = 20;
 
     /**
@@ -52,7 +52,7 @@ record JsonField(String path) {
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String name = prefix + in.currentName();
             JsonToken value = in.nextToken();
-            if (name.equals(path)) {
+            if (anyCase ? name.equalsIgnoreCase(path) : name.equals(path)) {
                 if (value.isStructStart()) {
                     throw new IllegalArgumentException(
                             "the field "

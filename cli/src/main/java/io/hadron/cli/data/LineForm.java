@@ -2,6 +2,7 @@ package io.hadron.cli.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.format.DateTimeFormatter;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.client.Event;
 import java.time.Duration;
@@ -17,8 +18,6 @@ final class LineForm {
     /** Numbers that are too small for a time since 1970, or that are a date without separators. */
     private static final Pattern NO_EPOCH =
             Pattern.compile("[0-9]{1,8}|20[0-9]{2}(0[1-9]|1[0-2])([0-9]{2}){2,4}");
-
-    private static final Pattern SLASHED_DATE = Pattern.compile("^([0-9]{4})/([0-9]{2})/");
 
     @Option(
             names = {"-k", "--key"},
@@ -77,6 +76,19 @@ final class LineForm {
                     "Lines are objects {\"key\":..., \"value\":..., \"headers\":{...}}, as sub writes them.")
     private boolean ndjson;
 
+    @Option(
+            names = "--time-format",
+            paramLabel = "PATTERN",
+            description = "Form of --time-field, such as d/M/yyyy or 'M/d/yy h:mm a'.")
+    private @Nullable String timeFormat;
+
+    @Option(
+            names = "--skip-lines",
+            paramLabel = "N",
+            description = "With --csv: lines above the header, such as a title.")
+    private int skipLines;
+
+    private @Nullable DateTimeFormatter times;
     private boolean idUsed;
 
     /** Checks the options, for this number of values on the command line. */
@@ -93,6 +105,17 @@ final class LineForm {
             throw CommandFailure.usage(
                     "--csv, --ndjson and --key-separator exclude each other", "use one of them");
         }
+        if (skipLines < 0 || (skipLines > 0 && !csv) || (timeFormat != null && timeField == null)) {
+            throw CommandFailure.usage(
+                    "--skip-lines needs --csv and a count, and --time-format needs --time-field",
+                    "add the missing option");
+        }
+        try {
+            times = timeFormat == null ? null : WrittenTimes.format(timeFormat);
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(
+                    "--time-format: " + e.getMessage(), "for instance --time-format d/M/yyyy");
+        }
         if ("".equals(separator)) {
             throw CommandFailure.usage(
                     "--key-separator is empty", "for instance --key-separator :");
@@ -101,6 +124,10 @@ final class LineForm {
 
     boolean setsIds() {
         return id != null || idField != null;
+    }
+
+    int skipLines() {
+        return skipLines;
     }
 
     boolean isCsv() {
@@ -167,11 +194,11 @@ final class LineForm {
         String json = text(Objects.requireNonNullElse(plain.value(), new byte[0]));
         Event event = plain;
         if (keyField != null) {
-            String found = new JsonField(keyField).of(json);
+            String found = field(keyField, json);
             event = event.key(found == null ? null : EventJson.utf8(keyField, found));
         }
         if (idField != null) {
-            String found = new JsonField(idField).of(json);
+            String found = field(idField, json);
             if (found == null) {
                 throw new IllegalArgumentException(
                         "the field " + idField + " is null, which is no id");
@@ -179,7 +206,10 @@ final class LineForm {
             event = event.id(found);
         }
         if (timeField != null) {
-            String time = String.valueOf(new JsonField(timeField).of(json)).strip();
+            String time = String.valueOf(field(timeField, json)).strip();
+            if (times != null) {
+                return event.timestamp(WrittenTimes.millis(time, times));
+            }
             if (NO_EPOCH.matcher(time).matches()) {
                 throw new IllegalArgumentException(
                         "the field "
@@ -188,11 +218,21 @@ final class LineForm {
                                 + time
                                 + ", which does not look like seconds or milliseconds since 1970; write a date as 2026-01-31");
             }
-            event =
-                    event.timestamp(
-                            EventJson.millis(SLASHED_DATE.matcher(time).replaceFirst("$1-$2-")));
+            event = event.timestamp(WrittenTimes.millis(time));
         }
         return event;
+    }
+
+    /** A column of exactly this name goes before one in other letter case. */
+    private @Nullable String field(String name, String json) {
+        try {
+            return new JsonField(name, false).of(json);
+        } catch (IllegalArgumentException e) {
+            if (!csv) {
+                throw e;
+            }
+            return new JsonField(name, true).of(json);
+        }
     }
 
     private String text(byte[] line) {

@@ -143,9 +143,17 @@ public final class PubCommand extends CliCommand {
     }
 
     private EventSource lines(Session session, String name, Input input, List<RecordHeader> all) {
-        LineReader lines = new LineReader(input.text(), () -> longestLine(session, name));
+        LineReader lines =
+                new LineReader(
+                        form.isCsv() ? new AnyLineEnds(input.text()) : input.text(),
+                        () -> longestLine(session, name));
         return form.isCsv()
-                ? new CsvSource(lines, longestLine(session, name), row -> event(row, all))
+                ? new CsvSource(
+                        lines,
+                        longestLine(session, name),
+                        row -> event(row, all),
+                        form.skipLines(),
+                        session::say)
                 : EventSource.of(
                         lines, form.skipsBlank(), line -> event(checked(session, line), all));
     }

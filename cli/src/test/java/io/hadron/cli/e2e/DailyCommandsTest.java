@@ -76,6 +76,9 @@ class DailyCommandsTest {
                 ("\uFEFF" + CSV.replace("\n", "\r\n")).getBytes(UTF_8),
                 CSV.replaceAll(",(?! )", "\t").getBytes(StandardCharsets.UTF_16),
                 ("\n" + CSV + ",,\n \n").getBytes(UTF_8),
+                CSV.replace('\n', '\r').getBytes(UTF_8),
+                CSV.replaceAll(",(?! )", ", ").getBytes(UTF_8),
+                CSV.replaceAll("(?<!\")\n", ",\n").getBytes(UTF_8),
                 semicolons.strip().getBytes(UTF_8),
                 ("sep=;\n" + semicolons).getBytes(UTF_8));
     }
@@ -83,7 +86,7 @@ class DailyCommandsTest {
     @ParameterizedTest
     @MethodSource("savedFiles")
     void csvRowsBecomeObjectsOfTexts(byte[] file) {
-        CliRun run = pub(file, "--csv --key-field id --time-field at");
+        CliRun run = pub(file, "--csv --key-field ID --time-field At");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(out("peek", stream, "--format", "%k %D %v\\n").lines())
                 .containsExactly(
@@ -97,6 +100,8 @@ class DailyCommandsTest {
             textBlock =
                     """
                     a,b~1,2~3       | --csv             | line 3: the row has 1 columns
+                    Title~a,b~1,2   | --csv             | --skip-lines
+                    t~01/02/2026    | --csv --time-field t | --time-format
                     a,a~1,2         | --csv             | twice
                     a,b~1,"2~3,4    | --csv             | line 2: not CSV
                     {"k":1}~{"j":2} | --key-field k     | line 2: there is no field k among [j]
@@ -108,6 +113,17 @@ class DailyCommandsTest {
         CliRun run = pub(lines.replace('~', '\n').getBytes(UTF_8), options);
         assertThat(run.code()).isEqualTo(ExitCode.FAILED);
         assertThat(run.err()).contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20.12.2026,''", "20 Dec 2026,''", "12/20/2026,--time-format M/d/yyyy"})
+    void writtenDatesAreRead(String date, String options) {
+        CliRun run =
+                pub(
+                        ("Title\nt\n" + date).getBytes(UTF_8),
+                        "--csv --skip-lines 1 --time-field t " + options);
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(out("peek", stream, "--format", "%D")).isEqualTo("2026-12-20T00:00:00Z");
     }
 
     @Test

@@ -1,0 +1,44 @@
+package io.hadron.cli.data;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+/** Turns the line ends CR and CR LF into LF, without reading ahead. */
+final class AnyLineEnds extends InputStream {
+    private final InputStream in;
+    private boolean afterReturn;
+
+    AnyLineEnds(InputStream in) {
+        this.in = in;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        int end = offset;
+        while (end == offset) {
+            int count = in.read(into, offset, length);
+            if (count <= 0) {
+                return count;
+            }
+            for (int i = offset; i < offset + count; i++) {
+                byte next = into[i];
+                if (next != '\n' || !afterReturn) {
+                    into[end++] = next == '\r' ? (byte) '\n' : next;
+                }
+                afterReturn = next == '\r';
+            }
+        }
+        return end - offset;
+    }
+
+    @Override
+    public int available() throws IOException {
+        return in.available();
+    }
+}
