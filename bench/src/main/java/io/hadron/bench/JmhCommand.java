@@ -1,5 +1,10 @@
 package io.hadron.bench;
 
+import picocli.CommandLine.Mixin;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.PrintStream;
+import java.io.IOException;
 import io.hadron.bench.jmh.Microbenchmarks;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +36,28 @@ final class JmhCommand implements Callable<Integer> {
             description = "Run one short iteration of each benchmark, only to check that it works.")
     boolean quick;
 
+    @Mixin private FormOption output = new FormOption();
+
     @Override
-    public Integer call() {
-        return Microbenchmarks.run(patterns.isEmpty() ? ALL : patterns, json, quick) ? 0 : 1;
+    public Integer call() throws IOException {
+        List<String> chosen = patterns.isEmpty() ? ALL : patterns;
+        if (!output.isJson()) {
+            return Microbenchmarks.run(chosen, json, quick) ? 0 : 1;
+        }
+        // JMH writes its progress to standard output, and JSON only to a file.
+        Path file = json == null ? Files.createTempFile("hadron-jmh", ".json") : Path.of(json);
+        PrintStream out = System.out;
+        System.setOut(System.err);
+        try {
+            boolean ran = Microbenchmarks.run(chosen, file.toString(), quick);
+            out.print(Files.readString(file));
+            out.flush();
+            return ran ? 0 : 1;
+        } finally {
+            System.setOut(out);
+            if (json == null) {
+                Files.deleteIfExists(file);
+            }
+        }
     }
 }

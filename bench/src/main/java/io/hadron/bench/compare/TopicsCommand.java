@@ -1,5 +1,8 @@
 package io.hadron.bench.compare;
 
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+import io.hadron.bench.FormOption;
 import io.hadron.bench.load.HadronTopics;
 import io.hadron.bench.load.TopicDriver;
 import io.hadron.bench.load.TopicLoad;
@@ -21,6 +24,8 @@ import picocli.CommandLine.Option;
         description = "Measures requests and messages of 100 bytes on topics, in turns with NATS.")
 public final class TopicsCommand implements Callable<Integer> {
     private static final int WARM_UP_ROUNDS = 2;
+
+    @Mixin private FormOption output = new FormOption();
 
     @Option(
             names = "--url",
@@ -59,6 +64,14 @@ public final class TopicsCommand implements Callable<Integer> {
         }
     }
 
+    /** The result of one side, as JSON shows it. */
+    record Medians(
+            String name,
+            double requestP50Micros,
+            double requestP99Micros,
+            double receivedPerSecond,
+            long dropped) {}
+
     @Override
     public Integer call() throws IOException, ReflectiveOperationException {
         if (rounds < 1 || window < 1 || seconds <= 0) {
@@ -76,6 +89,18 @@ public final class TopicsCommand implements Callable<Integer> {
                 }
             }
             print(sides);
+            output.json(
+                    Map.of(
+                            "sides",
+                            sides.stream()
+                                    .map(side ->
+                                            new Medians(
+                                                    side.name,
+                                                    median(side.p50),
+                                                    median(side.p99),
+                                                    median(side.rates),
+                                                    side.dropped))
+                                    .toList()));
             return sides.stream().anyMatch(side -> side.dropped > 0) ? 1 : 0;
         }
     }
@@ -92,23 +117,25 @@ public final class TopicsCommand implements Callable<Integer> {
         }
     }
 
-    private static void print(List<Figures> sides) {
+    private void print(List<Figures> sides) {
         for (Figures side : sides) {
-            System.out.printf(
-                    Locale.ROOT,
-                    "%-7s request p50 %s us, p99 %,.0f us; received %s messages/s, %,d dropped%n",
-                    side.name,
-                    spread(side.p50),
-                    median(side.p99),
-                    spread(side.rates),
-                    side.dropped);
+            output.text()
+                    .printf(
+                            Locale.ROOT,
+                            "%-7s request p50 %s us, p99 %,.0f us; received %s messages/s, %,d dropped%n",
+                            side.name,
+                            spread(side.p50),
+                            median(side.p99),
+                            spread(side.rates),
+                            side.dropped);
         }
         if (sides.size() > 1) {
-            System.out.printf(
-                    Locale.ROOT,
-                    "Hadron / NATS: request p50 %.2f x, received %.2f x%n",
-                    median(sides.getFirst().p50) / median(sides.getLast().p50),
-                    median(sides.getFirst().rates) / median(sides.getLast().rates));
+            output.text()
+                    .printf(
+                            Locale.ROOT,
+                            "Hadron / NATS: request p50 %.2f x, received %.2f x%n",
+                            median(sides.getFirst().p50) / median(sides.getLast().p50),
+                            median(sides.getFirst().rates) / median(sides.getLast().rates));
         }
     }
 

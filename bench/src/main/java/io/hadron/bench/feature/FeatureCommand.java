@@ -1,5 +1,7 @@
 package io.hadron.bench.feature;
 
+import picocli.CommandLine.Mixin;
+import io.hadron.bench.FormOption;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -19,6 +21,8 @@ import picocli.CommandLine.Option;
 
 /** Runs some variants of a load in turns, and prints their median rates relative to a baseline. */
 public abstract class FeatureCommand implements Callable<Integer> {
+    @Mixin private FormOption output = new FormOption();
+
     @Option(
             names = "--url",
             description = "The node (${DEFAULT-VALUE}).",
@@ -29,6 +33,9 @@ public abstract class FeatureCommand implements Callable<Integer> {
             names = "--rounds",
             description = "Measured rounds, after one to warm up (${DEFAULT-VALUE}).")
     private int rounds = 5;
+
+    /** The records a second of one variant, as JSON shows them. */
+    record Rate(String variant, double recordsPerSecond, double min, double max, double relative) {}
 
     /** Returns the names of the variants. The first is the baseline. */
     abstract List<String> variants();
@@ -60,14 +67,25 @@ public abstract class FeatureCommand implements Callable<Integer> {
         rates.values().forEach(Collections::sort);
         double baseline = rates.values().iterator().next().get(rounds / 2);
         rates.forEach((variant, all) ->
-                System.out.printf(
-                        Locale.ROOT,
-                        "%-12s %,10.0f records/s  (%,.0f to %,.0f)  %.2f x%n",
-                        variant,
-                        all.get(rounds / 2),
-                        all.getFirst(),
-                        all.getLast(),
-                        all.get(rounds / 2) / baseline));
+                output.text()
+                        .printf(
+                                Locale.ROOT,
+                                "%-12s %,10.0f records/s  (%,.0f to %,.0f)  %.2f x%n",
+                                variant,
+                                all.get(rounds / 2),
+                                all.getFirst(),
+                                all.getLast(),
+                                all.get(rounds / 2) / baseline));
+        List<Rate> results = new ArrayList<>();
+        rates.forEach((variant, all) ->
+                results.add(
+                        new Rate(
+                                variant,
+                                all.get(rounds / 2),
+                                all.getFirst(),
+                                all.getLast(),
+                                all.get(rounds / 2) / baseline)));
+        output.json(Map.of("variants", results));
         return 0;
     }
 

@@ -1,5 +1,7 @@
 package io.hadron.bench.feature;
 
+import picocli.CommandLine.Mixin;
+import io.hadron.bench.FormOption;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.PipelineLoad;
 import io.hadron.client.HadronClient;
@@ -16,6 +18,8 @@ import picocli.CommandLine.Option;
         description =
                 "Runs a chain of three stages with 1 KiB events and outputs: at saturation, then at a fixed rate.")
 public final class PipelineCommand implements Callable<Integer> {
+    @Mixin private FormOption output = new FormOption();
+
     @Option(
             names = "--url",
             description = "The node (${DEFAULT-VALUE}).",
@@ -48,6 +52,15 @@ public final class PipelineCommand implements Callable<Integer> {
     @Option(names = "--open", description = "Open instances at saturation (${DEFAULT-VALUE}).")
     private int open = 2_000;
 
+    /**
+     * The result as JSON shows it. Rates are stage completions a second, latencies milliseconds.
+     */
+    record Outcome(
+            double saturationPerSecond,
+            PipelineLoad.Result fixedRate,
+            long verifiedInstances,
+            long repeatedCalls) {}
+
     @Override
     public Integer call() throws InterruptedException {
         if (warmUp < 0 || seconds < 1 || rate < 1 || open < 1 || inFlight < 1 || inFlight > 4_096) {
@@ -57,34 +70,37 @@ public final class PipelineCommand implements Callable<Integer> {
         }
         try (HadronClient client = HadronClient.connect(url);
                 PipelineLoad load = new PipelineLoad(client, partitions, replicas, inFlight)) {
-            System.out.printf(
-                    Locale.ROOT,
-                    "settings    partitions %d, replicas %d, in flight %d%n",
-                    partitions,
-                    replicas,
-                    inFlight);
+            output.text()
+                    .printf(
+                            Locale.ROOT,
+                            "settings    partitions %d, replicas %d, in flight %d%n",
+                            partitions,
+                            replicas,
+                            inFlight);
             // Small batches take other paths than large ones, so both loads warm up.
             Duration fifth = Duration.ofSeconds(warmUp).dividedBy(5);
             load.saturate(fifth.multipliedBy(4), open);
             load.pace(fifth, rate);
             Duration time = Duration.ofSeconds(seconds);
-            System.out.printf(
-                    Locale.ROOT,
-                    "saturation  %,.0f stage completions/s%n",
-                    load.saturate(time, open).perSecond());
+            double saturated = load.saturate(time, open).perSecond();
+            output.text().printf(Locale.ROOT, "saturation  %,.0f stage completions/s%n", saturated);
             PipelineLoad.Result paced = load.pace(time, rate);
-            System.out.printf(
-                    Locale.ROOT,
-                    "fixed rate  %,.0f stage completions/s of %,d wanted%n",
-                    paced.perSecond(),
-                    rate);
-            System.out.printf(Locale.ROOT, "  stage     %s%n", text(paced.stage()));
-            System.out.printf(Locale.ROOT, "  instance  %s%n", text(paced.instance()));
-            System.out.printf(
-                    Locale.ROOT,
-                    "verified    %,d instances with one output for each stage; %,d repeated calls%n",
-                    load.verify(),
-                    load.repeatedCalls());
+            output.text()
+                    .printf(
+                            Locale.ROOT,
+                            "fixed rate  %,.0f stage completions/s of %,d wanted%n",
+                            paced.perSecond(),
+                            rate);
+            output.text().printf(Locale.ROOT, "  stage     %s%n", text(paced.stage()));
+            output.text().printf(Locale.ROOT, "  instance  %s%n", text(paced.instance()));
+            long verified = load.verify();
+            output.text()
+                    .printf(
+                            Locale.ROOT,
+                            "verified    %,d instances with one output for each stage; %,d repeated calls%n",
+                            verified,
+                            load.repeatedCalls());
+            output.json(new Outcome(saturated, paced, verified, load.repeatedCalls()));
         }
         return 0;
     }

@@ -1,0 +1,29 @@
+package io.hadron.bench;
+
+import java.io.PrintStream;
+import picocli.CommandLine.Option;
+
+/** The option that chooses between text and JSON. With JSON, the text goes to standard error. */
+public final class FormOption {
+    @Option(
+            names = {"-o", "--output"},
+            defaultValue = "table",
+            description = "table or json (${DEFAULT-VALUE}).")
+    private OutputOptions.Form form = OutputOptions.Form.TABLE;
+
+    public boolean isJson() {
+        return form == OutputOptions.Form.JSON;
+    }
+
+    /** Returns the stream for text that people read. */
+    public PrintStream text() {
+        return isJson() ? System.err : System.out;
+    }
+
+    /** Prints the result, if JSON was asked for. */
+    public void json(Object result) {
+        if (isJson()) {
+            System.out.println(Json.line(result));
+        }
+    }
+}
