@@ -1,5 +1,7 @@
 package io.hadron.control.consumer;
 
+import io.hadron.core.model.ObjectId;
+import java.util.Objects;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
@@ -50,6 +52,9 @@ final class ConsumerJournal implements PipelineLog {
 
     /** The machine has replayed all records below this offset. Not maintained while it leads. */
     private long applied;
+
+    /** The bytes that the node counts for the open instances of this replica. */
+    private long countedBytes;
 
     private boolean leading;
     private boolean stale;
@@ -148,6 +153,19 @@ final class ConsumerJournal implements PipelineLog {
         stale = false;
         machines = snapshots.load(state);
         applied = snapshots.end();
+        countBacklog();
+    }
+
+    private void countBacklog() {
+        long bytes = 0;
+        PipelineMachine pipelines = machines.pipelines();
+        if (!closed && pipelines.isUsed()) {
+            for (ObjectId id : pipelines.pipelines()) {
+                bytes += Objects.requireNonNull(pipelines.view(id)).openBytes();
+            }
+        }
+        reader.backlog().add(bytes - countedBytes);
+        countedBytes = bytes;
     }
 
     /** Gives the machine up. The log goes on, since the leader counts this replica for commits. */
@@ -177,6 +195,7 @@ final class ConsumerJournal implements PipelineLog {
     private void follow(long end) {
         if (!leading && !closed && !stale && !damaged && !lost) {
             boolean _ = catchUp(end);
+            countBacklog();
             if (!lost && snapshots.isDue(machines)) {
                 snapshots.take(machines, applied);
                 snapshots.committed(applied);
@@ -332,6 +351,7 @@ final class ConsumerJournal implements PipelineLog {
     /** Takes a leader's snapshot. It is stored once all records appended so far are committed. */
     @Override
     public void takeSnapshotIfDue() {
+        countBacklog();
         if (snapshots.isDue(machines)) {
             beforeSnapshot.run();
             snapshots.take(machines, log.endOffset());
@@ -340,6 +360,7 @@ final class ConsumerJournal implements PipelineLog {
 
     void close() {
         closed = true;
+        countBacklog();
         fresh.clear();
     }
 }

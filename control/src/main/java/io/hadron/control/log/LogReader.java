@@ -1,5 +1,6 @@
 package io.hadron.control.log;
 
+import io.hadron.control.shard.BacklogMemory;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.OutOfBuffersException;
@@ -24,6 +25,7 @@ public final class LogReader {
     private static final long RETRY_MS = 2;
     private static final BufferPool ON_HEAP = bytes -> new HeapPayload(ByteBuffer.allocate(bytes));
 
+    private final BacklogMemory backlog = new BacklogMemory();
     private final Store store;
     private final BufferPool buffers;
     private final DiskReads readers;
@@ -234,5 +236,10 @@ public final class LogReader {
         }
         all.release();
         return batches;
+    }
+
+    /** The heap for the state that replicas build from the records that they read. */
+    public BacklogMemory backlog() {
+        return backlog;
     }
 }

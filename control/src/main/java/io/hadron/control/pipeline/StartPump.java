@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StartPump {
     private static final Logger LOG = LoggerFactory.getLogger(StartPump.class);
+    private static final long HEAP_RETRY_MS = 250;
     private static final long RETRY_MS = 50;
     private static final long DAMAGE_RETRY_MS = 5_000;
 
@@ -54,6 +55,7 @@ final class StartPump {
     private long to;
     private int foundBytes;
     private boolean busy;
+    private boolean awaitsHeap;
     private @Nullable String problem;
 
     StartPump(ObjectId id, PipelineWriter writer) {
@@ -64,7 +66,29 @@ final class StartPump {
 
     /** Returns why the input cannot be read, or null. */
     @Nullable String problem() {
-        return problem;
+        PipelineView view = writer.machine.view(id);
+        return problem == null && view != null && isHeld(view)
+                ? "events wait in the stream, because open instances fill their part of the node's heap."
+                        + " Start workers, retry or cancel parked instances, or raise HADRON_HEAP"
+                : problem;
+    }
+
+    /**
+     * Returns how many events may start now. A pipeline without open instances may always start
+     * one.
+     */
+    private int room(PipelineView view) {
+        long own = view.openBytes();
+        long fit =
+                writer.services.reader().backlog().room(writer.log.sizes().heapBytes(), own)
+                        / view.instanceBytes();
+        return (int) Math.min(view.room(), own == 0 ? Math.max(1, fit) : fit);
+    }
+
+    private boolean isHeld(PipelineView view) {
+        return view.room() > 0
+                && room(view) == 0
+                && (view.head() < partition.log().committedEnd() || !view.undecided().isEmpty());
     }
 
     void run() {
@@ -78,11 +102,17 @@ final class StartPump {
             found.clear();
             to = from;
         }
-        if (from == to && view.room() > 0) {
+        if (from == to && room(view) > 0) {
             read(view);
         }
-        if (from < to && view.room() > 0) {
-            start(view.room());
+        int room = room(view);
+        if (from < to && room > 0) {
+            start(room);
+        }
+        // Other partitions free heap without a notice to this one.
+        if (!awaitsHeap && view.room() > 0 && room(view) == 0) {
+            awaitsHeap = true;
+            writer.later(HEAP_RETRY_MS, () -> awaitsHeap = false);
         }
     }
 
@@ -105,7 +135,7 @@ final class StartPump {
     private void again() {
         PipelineView view = writer.machine.view(id);
         if (view != null
-                && view.room() > 0
+                && room(view) > 0
                 && (from < to
                         || view.head() < partition.log().committedEnd()
                         || !view.undecided().isEmpty())) {

@@ -87,6 +87,19 @@ public final class PipelineView {
         return pipeline.room();
     }
 
+    /** Returns an estimate of the heap for one open instance, with its part of a snapshot. */
+    public long instanceBytes() {
+        return 200 + 160L * graph().size();
+    }
+
+    /**
+     * Returns an estimate of the heap for the open instances. A parked one has a longer timeline.
+     */
+    public long openBytes() {
+        InstanceTable table = pipeline.instances;
+        return instanceBytes() * table.open() + 1_500L * table.parked.size();
+    }
+
     public Counts counts() {
         InstanceTable table = pipeline.instances;
         return new Counts(
