@@ -52,6 +52,7 @@ public final class PipelineJson {
                         .put("cancelled", instances.cancelled())
                         .put("deadLettered", instances.deadLettered())
                         .put("lost", instances.lost())
+                        .put("unmatched", instances.unmatched())
                         .put("unplaced", info.unplaced());
         ArrayNode stages = node.putArray("stages");
         for (PipelineInfo.Stage stage : info.stages()) {
@@ -98,6 +99,7 @@ public final class PipelineJson {
                 .append(ifAny(node, "deadLettered", "dead-lettered"))
                 .append(ifAny(node, "lag", "not read yet"))
                 .append(ifAny(node, "lost", "lost to retention"))
+                .append(ifAny(node, "unmatched", "matched no trigger"))
                 .append('\n');
         List<JsonNode> stages = new ArrayList<>();
         node.path("stages").forEach(stages::add);

@@ -86,7 +86,12 @@ public final class Timeline {
         }
         waits();
         if (parked) {
-            out.append("Next: hadron pipeline retry ")
+            boolean oversize =
+                    info.timeline().stream()
+                            .anyMatch(step ->
+                                    step.kind().equals("PARKED")
+                                            && step.text().endsWith("can only be cancelled"));
+            out.append(oversize ? "Next: hadron pipeline cancel " : "Next: hadron pipeline retry ")
                     .append(pipeline)
                     .append(' ')
                     .append(info.id())

@@ -203,6 +203,14 @@ class PipelinesTest {
     }
 
     @Test
+    void eventsThatMatchNoTriggerAreCounted() {
+        run("pub", "in", "--type", "invoice.sent", "v");
+        order("v");
+        assertThat(run("pipeline", "list", "p", "-o", "table").out())
+                .contains("1 open", "1 matched no trigger");
+    }
+
+    @Test
     void aPipelineIsAnObjectLikeTheOthers() {
         JsonNode described = run("describe", "pipeline", "p").json();
         assertThat(described.path("spec").path("triggers").path(0).asText()).isEqualTo("order.*");

@@ -29,6 +29,7 @@ public record PipelineInfo(
      *
      * @param parked instances with a parked stage; their other stages may run
      * @param lost offsets that retention deleted before the pipeline had read them
+     * @param unmatched events that matched no trigger, counted from feature level 7 on
      */
     public record Instances(
             long open,
@@ -38,7 +39,21 @@ public record PipelineInfo(
             long done,
             long cancelled,
             long deadLettered,
-            long lost) {}
+            long lost,
+            long unmatched) {
+        /** Creates the numbers without unmatched events. */
+        public Instances(
+                long open,
+                long running,
+                long parked,
+                long started,
+                long done,
+                long cancelled,
+                long deadLettered,
+                long lost) {
+            this(open, running, parked, started, done, cancelled, deadLettered, lost, 0);
+        }
+    }
 
     /**
      * The figures of one stage.

@@ -290,7 +290,7 @@ public final class PipelineOperations {
             case OPEN ->
                     Failures.of(
                             ErrorCode.INSTANCE_STATE,
-                            instance + " is open; retry it, or cancel it before a rerun");
+                            instance + " is open; cancel it before a rerun");
             case TRUNCATED ->
                     Failures.of(
                             ErrorCode.INSTANCE_STATE,

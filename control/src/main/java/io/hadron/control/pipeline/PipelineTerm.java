@@ -6,6 +6,7 @@ import io.hadron.control.session.Session;
 import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
@@ -249,6 +250,9 @@ public final class PipelineTerm {
 
     private void flush() {
         long now = writer.nowMs();
+        if (writer.metadata().featureLevel() >= FeatureLevel.PIPELINE_DELAYS) {
+            machine.upgrade(now);
+        }
         machine.desk().expire(now);
         machine.wallAhead(writer.services.clock().wallAheadMs());
         machine.wake(now);

@@ -37,6 +37,7 @@ final class PipelineWire {
                         .setCancelled(counts.cancelled())
                         .setDeadLettered(counts.deadLettered())
                         .setLost(counts.lost())
+                        .setUnmatched(view.unmatched())
                         .setUnplaced(view.unplaced());
         for (PipelineView.Stage stage : view.stages(nowMs)) {
             figures.addStages(

@@ -46,6 +46,10 @@ final class StartPump {
     private final PipelineWriter writer;
     private final StreamController partition;
     private final Deque<Events.Found> found = new ArrayDeque<>();
+
+    /** The offsets of the records between the found events that matched no trigger. */
+    private final Deque<Long> unmatched = new ArrayDeque<>();
+
     private List<TypePattern> triggers = List.of();
     private long revision;
 
@@ -100,6 +104,7 @@ final class StartPump {
             revision = view.graph().revision();
             triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();
             found.clear();
+            unmatched.clear();
             to = from;
         }
         if (from == to && room(view) > 0) {
@@ -126,6 +131,11 @@ final class StartPump {
         }
         long end = found.isEmpty() ? to : found.element().event().offset();
         writer.machine.start(id, from, end, Reading.READ, events, bytes, writer.nowMs());
+        long passed = 0;
+        for (; !unmatched.isEmpty() && unmatched.element() < end; unmatched.remove()) {
+            passed++;
+        }
+        writer.machine.unmatched(id, passed);
         from = end;
         writer.limit();
         again();
@@ -239,13 +249,15 @@ final class StartPump {
     private void scan(BatchReader records) {
         while (records.next()) {
             RecordView record = records.record();
-            if (found.size() >= MOST_EVENTS || foundBytes >= MOST_BYTES) {
+            if (found.size() + unmatched.size() >= MOST_EVENTS || foundBytes >= MOST_BYTES) {
                 to = record.offset();
                 return;
             }
             if (matches(record)) {
                 found.add(Events.of(record));
                 foundBytes += found.getLast().bytes().remaining();
+            } else {
+                unmatched.add(record.offset());
             }
         }
     }

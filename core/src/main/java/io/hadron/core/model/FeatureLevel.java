@@ -22,6 +22,7 @@ import java.util.List;
  *     delayed records; consumer entries 18 to 21, snapshots of version 4</td></tr>
  * <tr><td>6</td><td>pipelines: their objects in the metadata, their records and snapshot keys in the
  *     logs of consumer controllers; topic messages between nodes</td></tr>
+ * <tr><td>7</td><td>pipelines: entries 13 and 14, snapshots of version 2</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -29,7 +30,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 6;
+    public static final int NEWEST = 7;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -40,6 +41,11 @@ public final class FeatureLevel {
     /** The first level with pipelines and topics. */
     public static final int PIPELINES = 6;
 
+    /**
+     * The first level at which pipelines let events pass a delayed one, and count unmatched events.
+     */
+    public static final int PIPELINE_DELAYS = 7;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -49,7 +55,8 @@ public final class FeatureLevel {
                             + " leader at that moment",
                     "clients can use transactions",
                     "OutTable streams, key-ordered groups and delayed events can be used",
-                    "pipelines and topics can be used");
+                    "pipelines and topics can be used",
+                    "in pipelines a delayed event does not hold its key, and events that match no trigger are counted");
 
     private FeatureLevel() {}
 

@@ -23,6 +23,13 @@ public record InputEvent(
         return (long) partitioning << 32 | Integer.toUnsignedLong(other | 1);
     }
 
+    /** Returns the event without its delay, if that is over at this time. */
+    InputEvent at(long nowMs) {
+        return dueMs == 0 || dueMs > nowMs
+                ? this
+                : new InputEvent(offset, keyHash, hops, 0, truncated, size);
+    }
+
     /** Returns the partition that publishers choose for the key. */
     public static int partition(long keyHash, int partitions) {
         return ((int) (keyHash >>> 32) & Integer.MAX_VALUE) % partitions;

@@ -74,6 +74,28 @@ final class InstanceTable {
         }
     }
 
+    /** Ends the delay of an instance. It joins the line of its key, unless it has a place there. */
+    void wake(Instance instance) {
+        move(instance, Phase.PARKED); // the time orders the delayed instances
+        instance.timeMs = 0;
+        if (!instance.inLane) {
+            joinLane(instance);
+        }
+        admit(instance);
+    }
+
+    /** Takes the instances whose delay ends after this time out of the lines of their keys. */
+    void freeKeys(long dueMs) {
+        for (Instance instance : all.values()) {
+            if (instance.inLane && instance.timeMs > dueMs) {
+                leaveLane(instance);
+                if (instance.phase == Phase.BEHIND_KEY) {
+                    admit(instance);
+                }
+            }
+        }
+    }
+
     /** Lets an instance wait for its key, its time or a free place. */
     void admit(Instance instance) {
         move(

@@ -52,6 +52,7 @@ final class Pipeline {
     long head;
 
     boolean paused;
+    long unmatched;
 
     private final PayloadTable payloads;
     private final OutputLanes outputs;
@@ -117,7 +118,7 @@ final class Pipeline {
 
     // ------------------------------------------------------------------ starts
 
-    void started(Started entry) {
+    void started(Started entry, boolean upgraded) {
         Invariant.check(
                 entry.from() < entry.to(), "an empty range of the input at %d", entry.from());
         if (entry.from() == head) {
@@ -131,13 +132,13 @@ final class Pipeline {
             }
         }
         switch (entry.reading()) {
-            case READ -> entry.events().forEach(event -> start(event, entry.atMs()));
+            case READ -> entry.events().forEach(event -> start(event, entry.atMs(), upgraded));
             case UNDECIDED -> undecided.put(entry.from(), entry.to());
             case LOST -> count(Count.LOST, entry.to() - entry.from());
         }
     }
 
-    private void start(InputEvent event, long atMs) {
+    private void start(InputEvent event, long atMs, boolean upgraded) {
         Instance instance =
                 new Instance(
                         event.offset(),
@@ -154,7 +155,9 @@ final class Pipeline {
                 instances.all.put(event.offset(), instance) == null,
                 "two instances of offset %d",
                 event.offset());
-        instances.joinLane(instance);
+        if (!upgraded || event.dueMs() == 0) {
+            instances.joinLane(instance);
+        }
         count(Count.STARTED, 1);
         // Neither case goes to the dead letters: a ring of pipelines could lead the letter back.
         if (event.truncated()) {
@@ -183,8 +186,7 @@ final class Pipeline {
     void woken(Woken entry) {
         while (!instances.delayed.isEmpty() && instances.delayed.first().timeMs <= entry.dueMs()) {
             Instance instance = instances.delayed.first();
-            instances.move(instance, Phase.QUEUED);
-            instance.timeMs = 0;
+            instances.wake(instance);
         }
     }
 

@@ -91,4 +91,13 @@ public sealed interface PipelineEntry {
 
     /** All payloads of an instance are in this record again, so that the log can be trimmed. */
     record Moved(ObjectId pipeline, long offset) implements PipelineEntry {}
+
+    /**
+     * From here on an event joins the line of its key when its delay ends. Instances with a delay
+     * beyond {@code dueMs} leave their lines.
+     */
+    record Upgraded(long dueMs, long atMs) implements PipelineEntry {}
+
+    /** Events that were read have matched no trigger. Only after {@link Upgraded}. */
+    record Unmatched(ObjectId pipeline, long count) implements PipelineEntry {}
 }

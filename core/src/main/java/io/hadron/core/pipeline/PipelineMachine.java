@@ -251,6 +251,27 @@ public final class PipelineMachine {
                         now));
     }
 
+    /** Begins the rules of feature level 7, unless they apply already. */
+    public void upgrade(long driverMs) {
+        if (isUsed() && !state.upgraded) {
+            leading()
+                    .record
+                    .decide(
+                            new PipelineEntry.Upgraded(
+                                    driverMs, leading().clock.advance(driverMs)));
+        }
+    }
+
+    /**
+     * Counts events that matched no trigger. They must be part of the open record's last {@link
+     * #start}.
+     */
+    public void unmatched(ObjectId id, long count) {
+        if (state.upgraded && count > 0) {
+            leading().record.decideLazily(new PipelineEntry.Unmatched(id, count));
+        }
+    }
+
     public void remove(ObjectId id) {
         leading().desk.dismiss(id);
         leading().record.decide(new Removed(id));
@@ -276,8 +297,11 @@ public final class PipelineMachine {
             List<InputEvent> events,
             List<ByteBuffer> bytes,
             long driverMs) {
+        // An event whose delay is over keeps its place among the events of its key.
+        List<InputEvent> timed =
+                state.upgraded ? events.stream().map(event -> event.at(driverMs)).toList() : events;
         Started entry =
-                new Started(id, leading().clock.advance(driverMs), from, to, reading, events);
+                new Started(id, leading().clock.advance(driverMs), from, to, reading, timed);
         if (events.isEmpty()) {
             leading().record.decideLazily(entry);
         } else {

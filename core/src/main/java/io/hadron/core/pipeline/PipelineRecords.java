@@ -146,6 +146,8 @@ public final class PipelineRecords {
             }
             case PauseChanged e -> numbers(out, 11, e.pipeline().value(), e.paused() ? 1 : 0);
             case Moved e -> numbers(out, 12, e.pipeline().value(), e.offset());
+            case PipelineEntry.Upgraded e -> numbers(out, 13, e.dueMs(), e.atMs());
+            case PipelineEntry.Unmatched e -> numbers(out, 14, e.pipeline().value(), e.count());
         }
     }
 
@@ -198,6 +200,8 @@ public final class PipelineRecords {
                             in.readText());
             case 11 -> new PauseChanged(in.readObject(), in.readFlag());
             case 12 -> new Moved(in.readObject(), in.readNumber());
+            case 13 -> new PipelineEntry.Upgraded(in.readNumber(), in.readNumber());
+            case 14 -> new PipelineEntry.Unmatched(in.readObject(), in.readNumber());
             default ->
                     throw new MalformedConsumerDataException("unknown entry of pipelines: " + type);
         };

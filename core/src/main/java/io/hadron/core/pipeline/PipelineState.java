@@ -34,6 +34,9 @@ final class PipelineState {
     /** The latest time in any entry. */
     long lastMs;
 
+    /** See {@link PipelineEntry.Upgraded}. */
+    boolean upgraded;
+
     void apply(PipelineEntry entry) {
         switch (entry) {
             case Begun e -> {
@@ -59,7 +62,8 @@ final class PipelineState {
                 require(e.pipeline()).releaseAll();
                 pipelines.remove(e.pipeline());
             }
-            case Started e -> change(e.pipeline(), e.atMs(), pipeline -> pipeline.started(e));
+            case Started e ->
+                    change(e.pipeline(), e.atMs(), pipeline -> pipeline.started(e, upgraded));
             case Woken e -> change(e.pipeline(), e.atMs(), pipeline -> pipeline.woken(e));
             case Taken e -> change(e.ref().pipeline(), e.atMs(), pipeline -> pipeline.taken(e));
             case Completed e ->
@@ -69,6 +73,13 @@ final class PipelineState {
             case Placed e -> placed(e);
             case PauseChanged e -> require(e.pipeline()).paused = e.paused();
             case Moved e -> require(e.pipeline()).moved(e.offset());
+            case PipelineEntry.Upgraded e -> {
+                upgraded = true;
+                for (ObjectId id : pipelines.keySet()) {
+                    change(id, e.atMs(), pipeline -> pipeline.instances.freeKeys(e.dueMs()));
+                }
+            }
+            case PipelineEntry.Unmatched e -> require(e.pipeline()).unmatched += e.count();
         }
     }
 

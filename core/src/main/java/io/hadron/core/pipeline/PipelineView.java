@@ -100,6 +100,11 @@ public final class PipelineView {
         return instanceBytes() * table.open() + 1_500L * table.parked.size();
     }
 
+    /** Returns the number of events that matched no trigger. */
+    public long unmatched() {
+        return pipeline.unmatched;
+    }
+
     public Counts counts() {
         InstanceTable table = pipeline.instances;
         return new Counts(

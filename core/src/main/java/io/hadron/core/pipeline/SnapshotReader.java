@@ -36,7 +36,9 @@ final class SnapshotReader {
     }
 
     private PipelineState read() {
-        if (in.readInt() != SnapshotWriter.VERSION) {
+        int version = in.readInt();
+        state.upgraded = version == SnapshotWriter.UPGRADED;
+        if (version != SnapshotWriter.VERSION && !state.upgraded) {
             throw new MalformedConsumerDataException("a snapshot of pipelines of a newer version");
         }
         state.term = in.readNumber();
@@ -53,6 +55,9 @@ final class SnapshotReader {
                 });
         Lists.each(in, this::lane);
         Lists.each(in, this::pipeline);
+        if (state.upgraded) {
+            state.pipelines.values().forEach(pipeline -> pipeline.unmatched = in.readNumber());
+        }
         if (!in.atEnd()) {
             throw new MalformedConsumerDataException("bytes follow the snapshot of pipelines");
         }

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 final class SnapshotWriter {
     static final int VERSION = 1;
 
+    /** The version after {@link PipelineEntry.Upgraded}, with the count of unmatched events. */
+    static final int UPGRADED = 2;
+
     /** A text is written once and then named by its number. This many texts are remembered. */
     static final int TEXTS = 10_000;
 
@@ -32,7 +35,7 @@ final class SnapshotWriter {
     private void write(PipelineState state) {
         numbers(
                 out,
-                VERSION,
+                state.upgraded ? UPGRADED : VERSION,
                 state.term,
                 state.lastMs,
                 state.payloads.position(),
@@ -42,6 +45,9 @@ final class SnapshotWriter {
                 out, state.payloads.spans(), span -> numbers(out, span.logOffset, span.position));
         Lists.write(out, state.outputs.lanes.values(), this::write);
         Lists.write(out, state.pipelines.values(), this::write);
+        if (state.upgraded) {
+            state.pipelines.values().forEach(pipeline -> out.writeNumber(pipeline.unmatched));
+        }
     }
 
     private void write(OutputLane lane) {

@@ -10,6 +10,7 @@ import io.hadron.core.pipeline.PipelineEntry.Reading;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Logs and snapshots outlive the release that wrote them, so these bytes must never change. */
@@ -83,7 +84,15 @@ class PipelineFormatTest {
                                 .<Class<?>>map(Object::getClass)
                                 .distinct()
                                 .toList())
-                .containsExactlyInAnyOrder(PipelineEntry.class.getPermittedSubclasses());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(PipelineEntry.class.getPermittedSubclasses())
+                                .filter(kind ->
+                                        kind != PipelineEntry.Upgraded.class
+                                                && kind != PipelineEntry.Unmatched.class)
+                                .toList());
+        assertThat(PipelineRecords.entries(bytes("70000000000d01020e0703")))
+                .containsExactly(
+                        new PipelineEntry.Upgraded(1, 2), new PipelineEntry.Unmatched(Rig.ID, 3));
     }
 
     @Test

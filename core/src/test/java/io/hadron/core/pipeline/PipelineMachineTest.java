@@ -132,6 +132,31 @@ class PipelineMachineTest {
     }
 
     @Test
+    void aDelayedEventJoinsTheLineOfItsKeyWhenItIsDue() {
+        rig.machine.upgrade(rig.now);
+        rig.start(5, 0, rig.now + 500, false);
+        rig.start(5, 0, rig.now - 500, false);
+        rig.start(5);
+        rig.machine.unmatched(Rig.ID, 3);
+        rig.failOver();
+        assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.RUNNING, Phase.BEHIND_KEY);
+        assertThat(rig.view().room()).isEqualTo(1);
+        assertThat(rig.view().unmatched()).isEqualTo(3);
+        rig.machine.wake(rig.now + 500);
+        assertThat(rig.instance(0).behind()).isEqualTo(2);
+    }
+
+    @Test
+    void anUpgradeFreesTheKeysThatDelayedEventsHold() {
+        rig.start(5, 0, rig.now + 500, false);
+        rig.start(5, 0, rig.now + 900, false);
+        rig.start(5);
+        assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.BEHIND_KEY, Phase.BEHIND_KEY);
+        rig.machine.upgrade(rig.now);
+        assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.DELAYED, Phase.RUNNING);
+    }
+
+    @Test
     void aRerunDoesNotWaitForTheDelayOfItsEvent() {
         long delayed = rig.start(0, 0, rig.now + 60_000, false);
         assertThat(rig.phases()).containsExactly(Phase.DELAYED);

@@ -96,7 +96,13 @@ class PipelineReplayTest {
 
         private void rareStep() {
             switch (random.nextInt(7)) {
-                case 0 -> define();
+                case 0 -> {
+                    define();
+                    if (seed % 2 == 0) {
+                        rig.machine.upgrade(rig.now);
+                    }
+                    rig.machine.unmatched(Rig.ID, 2);
+                }
                 case 1 -> rig.machine.pause(Rig.ID, random.nextInt(4) == 0);
                 case 2 -> failOver();
                 case 3 -> {

@@ -111,6 +111,12 @@ public final class PipelineCollector implements MultiCollector {
                         PipelineFigures::getLost,
                         Double::sum),
                 gauge(
+                        "hadron_pipeline_unmatched_events",
+                        "Events that matched no trigger of a pipeline",
+                        pipelines,
+                        PipelineFigures::getUnmatched,
+                        Double::sum),
+                gauge(
                         "hadron_stage_waiting",
                         "Tasks that wait for a worker or for their back-off",
                         stages,

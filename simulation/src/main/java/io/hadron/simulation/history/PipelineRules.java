@@ -195,10 +195,14 @@ final class PipelineRules {
                     hasEnded(instance, Long.MAX_VALUE),
                     instance.tasks.isEmpty() ? Rule.W3_ONE_INSTANCE : Rule.W5_ALL_END,
                     () -> "the instance of " + event + " has not run all its stages");
+            // A delayed event joins the line of its key when it is due, which may be after later
+            // events.
             if (!instance.tasks.isEmpty() && revision(instance.tasks.getFirst()).ordered()) {
                 checkKeyOrder(instance.tasks.getFirst(), earlier);
             }
-            earlier.add(instance);
+            if (event.due() == 0) {
+                earlier.add(instance);
+            }
         }
         long events = matching;
         require(

@@ -42,7 +42,8 @@ final class PipelinesFromWire {
                         sum(parts, PipelineFigures::getDone),
                         sum(parts, PipelineFigures::getCancelled),
                         sum(parts, PipelineFigures::getDeadLettered),
-                        sum(parts, PipelineFigures::getLost));
+                        sum(parts, PipelineFigures::getLost),
+                        sum(parts, PipelineFigures::getUnmatched));
         return new PipelineInfo(
                 head.getName(),
                 head.getInput(),
