@@ -50,9 +50,11 @@ public final class RocksMetadataStore implements MetadataStore {
     private final WriteBatch batch;
     private boolean closed;
 
-    private RocksMetadataStore(Path dir, NativeScope scope) throws RocksDBException {
+    private RocksMetadataStore(Path dir, NativeScope scope) throws RocksDBException, IOException {
         this.scope = scope;
-        Options options = scope.own(new Options());
+        MetadataReplay replay = scope.own(new MetadataReplay());
+        replay.prepare(dir, APPLIED);
+        Options options = scope.own(new Options()).setWalFilter(replay);
         options.setCreateIfMissing(true)
                 .setParanoidChecks(true)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)

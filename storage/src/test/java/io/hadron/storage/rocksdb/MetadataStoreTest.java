@@ -1,5 +1,8 @@
 package io.hadron.storage.rocksdb;
 
+import java.util.stream.Stream;
+import java.util.Arrays;
+import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -46,6 +49,38 @@ class MetadataStoreTest {
         MetadataImage image = new MemoryMetadataStore(disk).load();
         assertThat(image.appliedIndex()).isEqualTo(1);
         assertThat(image.entries()).containsOnlyKeys("a".getBytes(UTF_8));
+    }
+
+    /** Every block of the log ends with a batch, so the engine sees no damage. */
+    @Test
+    void aLostPageEndsTheReplay() throws Exception {
+        for (int block = 0; block < 2; block++) {
+            Path live = dir.resolve("live" + block);
+            Path cut = Files.createDirectory(dir.resolve("cut" + block));
+            try (MetadataStore store = RocksMetadataStore.open(live)) {
+                for (int i = 0; i < 96; i++) {
+                    store.apply(List.of(put("k" + (100 + i), "x".repeat(976))), 1, i);
+                }
+                try (Stream<Path> files = Files.list(live)) {
+                    for (Path file : files.toList()) {
+                        Files.copy(file, cut.resolve(file.getFileName()));
+                    }
+                }
+            }
+            try (Stream<Path> files = Files.list(cut)) {
+                Path log = files.filter(f -> f.toString().endsWith(".log")).findAny().orElseThrow();
+                byte[] bytes = Files.readAllBytes(log);
+                assertThat(bytes).hasSize(96 << 10);
+                Arrays.fill(bytes, block << 15, (block << 15) + 4096, (byte) 0);
+                Files.write(log, bytes);
+            }
+            for (int start = 0; start < 2; start++) {
+                try (MetadataStore store = RocksMetadataStore.open(cut)) {
+                    assertThat(store.load().appliedIndex()).isEqualTo(32L * block - 1);
+                    assertThat(store.load().entries()).hasSize(32 * block);
+                }
+            }
+        }
     }
 
     @Test
