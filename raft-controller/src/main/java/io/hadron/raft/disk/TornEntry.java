@@ -1,5 +1,7 @@
 package io.hadron.raft.disk;
 
+import io.hadron.storage.DurableFile;
+import java.util.Objects;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the last entry of the Raft log if a power cut left only parts of it. Ratis fills the log
- * file with zeros in advance, takes the missing sectors for damage, and refuses the log. No node
- * has acknowledged such an entry, because its sync did not finish.
+ * Removes the end of the Raft log if a power cut interrupted its sync. Ratis fills the log file
+ * with zeros in advance, takes the missing sectors for damage, and refuses the log. Several entries
+ * may share a sync, so whole entries may follow. The file is copied before it is cut.
  *
- * <p>Ratis still refuses all other damage: damage without a missing sector, damage before complete
- * entries, and damage to entries that the metadata contain.
+ * <p>Ratis still refuses all other damage: damage without a missing sector, damage before more
+ * entries than share a sync, and damage to entries that the metadata contain.
  */
 final class TornEntry {
     private static final Logger LOG = LoggerFactory.getLogger(TornEntry.class);
@@ -35,6 +37,9 @@ final class TornEntry {
 
     /** The first byte of each entry: the tag of its term, which is never 0. */
     private static final byte TERM_TAG = 0x08;
+
+    /** Ratis syncs after at most this many entries. */
+    private static final int ENTRIES_PER_SYNC = 128;
 
     private final byte[] file;
 
@@ -88,14 +93,18 @@ final class TornEntry {
                                 - 1
                         : whole.index();
         int end = found.end();
-        if (end <= at || last < applied || !found.lacksSector(at, end) || found.goesOn(at, end)) {
+        if (end <= at || last < applied || !found.isTorn(at, end, last, applied)) {
             return;
         }
+        Path copy = Files.createTempFile(file.getParent(), "set-aside-", "");
+        DurableFile.replace(copy, found.file);
         LOG.warn(
-                "removed the incomplete entry {} ({} bytes) from the controller's log: a power cut"
-                        + " interrupted its write, and it was never acknowledged",
+                "removed the entries from {} on ({} bytes) from the controller's log: sectors are"
+                        + " missing as after a power cut during a sync, and the metadata contain none"
+                        + " of these entries. A copy of the file is in {}",
                 last + 1,
-                end - at);
+                end - at,
+                copy);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(at);
             channel.force(true);
@@ -153,14 +162,37 @@ final class TornEntry {
         return true;
     }
 
-    /** Whether a complete entry follows. In that case, the damaged entry was complete once. */
-    private boolean goesOn(int at, int end) {
-        for (int i = at + 1; i < end; i++) {
-            if (file[i] != 0 && entry(i) != null) {
-                return true;
-            }
+    /** Returns true if one interrupted sync explains the bytes after the last whole entry. */
+    private boolean isTorn(int at, int end, long last, long applied) {
+        int next = nextWhole(at + 1, end);
+        if (next >= end) {
+            return lacksSector(at, end);
         }
-        return false;
+        boolean missing = false;
+        for (int from = at; sectorAfter(from) <= next; from = sectorAfter(from)) {
+            missing |= isEmpty(from, sectorAfter(from));
+        }
+        // Without metadata, nothing shows which entries were acknowledged.
+        if (!missing || applied < 0) {
+            return false;
+        }
+        while (next < end) {
+            Entry whole = Objects.requireNonNull(entry(next));
+            if (whole.index() > last + ENTRIES_PER_SYNC) {
+                return false;
+            }
+            next = nextWhole(whole.end(), end);
+        }
+        return true;
+    }
+
+    /** The position of the next complete entry; at least {@code end} if there is none. */
+    private int nextWhole(int from, int end) {
+        int at = from;
+        while (at < end && (file[at] == 0 || entry(at) == null)) {
+            at++;
+        }
+        return at;
     }
 
     /** The complete entry at this position, or null. */

@@ -82,7 +82,23 @@ class TornEntryTest {
     }
 
     @Test
-    void aMissingSectorBeforeWholeEntriesIsRefused() throws Exception {
+    void wholeEntriesOfTheSameSyncAreSetAside() throws Exception {
+        try (ControllerCluster cluster = stopped()) {
+            Path log = log(cluster, 1);
+            append(log, ByteBuffer.allocate(8 * PAGE).put(torn(0, PAGE)).put(entry(30)).array());
+            byte[] before = Files.readAllBytes(log);
+            cluster.start(1, Mode.RESTART);
+            cluster.run(1, new AllocateProducerIds(1));
+            try (Stream<Path> files = Files.list(log.getParent())) {
+                assertThat(files.filter(file -> file.toString().contains("set-aside-")).toList())
+                        .singleElement()
+                        .satisfies(copy -> assertThat(copy).hasBinaryContent(before));
+            }
+        }
+    }
+
+    @Test
+    void aMissingSectorBeforeEntriesOfALaterSyncIsRefused() throws Exception {
         try (ControllerCluster cluster = stopped()) {
             byte[] torn = torn(PAGE, 2 * PAGE);
             byte[] whole = entry();
@@ -137,12 +153,16 @@ class TornEntryTest {
 
     /** An entry of more than three pages as Ratis writes it. */
     private static byte[] entry() {
+        return entry(1_000);
+    }
+
+    private static byte[] entry(long index) {
         byte[] command = new byte[3 * PAGE];
         new Random(1).nextBytes(command);
         byte[] content =
                 LogEntryProto.newBuilder()
                         .setTerm(1)
-                        .setIndex(1_000)
+                        .setIndex(index)
                         .setStateMachineLogEntry(
                                 StateMachineLogEntryProto.newBuilder()
                                         .setLogData(ByteString.copyFrom(command)))
