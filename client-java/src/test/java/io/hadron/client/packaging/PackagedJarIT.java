@@ -61,6 +61,10 @@ class PackagedJarIT {
                     .contains(
                             "io/hadron/shaded/io/netty/buffer/ByteBuf.class",
                             "io/hadron/proto/ErrorCode.class",
+                            "META-INF/NOTICE",
+                            "META-INF/licenses/Apache-2.0.txt",
+                            "META-INF/licenses/netty.txt",
+                            "META-INF/licenses/protobuf.txt",
                             "META-INF/native/libio_hadron_shaded_netty_transport_native_epoll_x86_64.so");
         }
     }
