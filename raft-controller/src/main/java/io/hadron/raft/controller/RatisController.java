@@ -69,14 +69,14 @@ public final class RatisController implements ClusterController, MachineEvents {
             ControllerDirectory directory,
             MetadataStore store,
             ControllerHooks hooks)
-            throws IOException {
+            throws IOException, ControllerStartException {
         this.config = config;
         this.directory = directory;
         this.store = store;
         this.fatal = once(hooks.fatal());
         this.readiness = new Readiness(hooks.duty());
         this.machine = new CrcStateMachine(store, hooks.listener(), this, installer);
-        directory.mend(machine.opened().getIndex());
+        directory.mend(machine.opened());
         this.raft = RaftHost.build(config, directory, machine);
         this.nudge = new ApplyNudge(raft.view(), raft::inside);
         this.elections =

@@ -1,5 +1,6 @@
 package io.hadron.raft.disk;
 
+import org.apache.ratis.server.RaftServer;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ControllerConfig;
 import io.hadron.raft.ControllerConfig.Identity;
@@ -83,12 +84,26 @@ public final class ControllerDirectory {
     }
 
     /**
-     * Removes a partly written last entry after a power cut.
+     * Checks the log without a write, then removes the entries of an interrupted sync.
      *
      * @param applied the last applied entry in the metadata
      */
-    public void mend(long applied) throws IOException {
-        TornEntry.cutOff(current(), applied);
+    public void mend(TermIndex applied) throws IOException, ControllerStartException {
+        new LogFiles(current()).check(applied, hasJumpedTo(applied));
+        // Fails if the file of the members cannot be read.
+        boolean _ = isAlone();
+        TornEntry.cutOff(current(), applied.getIndex());
+    }
+
+    /** Starts Ratis, which must not see backups of its files. */
+    public void load(RaftServer server) throws IOException {
+        LogFiles files = new LogFiles(current());
+        files.hideLookalikes();
+        try {
+            server.start();
+        } finally {
+            files.showLookalikes();
+        }
     }
 
     /** Whether this node is about to found the Raft group, and has written nothing yet. */
@@ -214,10 +229,7 @@ public final class ControllerDirectory {
         if (!Files.exists(current().resolve("raft-meta"))) {
             return false;
         }
-        try (Stream<Path> files = Files.list(current())) {
-            return Files.exists(dir.resolve(JUMP))
-                    || files.anyMatch(file -> file.getFileName().toString().startsWith("log_"));
-        }
+        return Files.exists(dir.resolve(JUMP)) || !new LogFiles(current()).segments().isEmpty();
     }
 
     private String text(String state) {

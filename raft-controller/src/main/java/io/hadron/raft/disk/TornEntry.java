@@ -1,5 +1,6 @@
 package io.hadron.raft.disk;
 
+import java.nio.charset.StandardCharsets;
 import io.hadron.storage.DurableFile;
 import java.util.Objects;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -22,12 +22,11 @@ import org.slf4j.LoggerFactory;
  * with zeros in advance, takes the missing sectors for damage, and refuses the log. Several entries
  * may share a sync, so whole entries may follow. The file is copied before it is cut.
  *
- * <p>Ratis still refuses all other damage: damage without a missing sector, damage before more
+ * <p>{@link LogFiles} refuses all other damage: damage without a missing sector, damage before more
  * entries than share a sync, and damage to entries that the metadata contain.
  */
 final class TornEntry {
     private static final Logger LOG = LoggerFactory.getLogger(TornEntry.class);
-    private static final String OPEN_FILE = "log_inprogress_";
     private static final int HEADER_BYTES = 8;
     private static final int CHECKSUM_BYTES = 4;
     private static final int MAX_LENGTH_BYTES = 5;
@@ -68,34 +67,47 @@ final class TornEntry {
      * @param applied the last applied entry in the metadata
      */
     static void cutOff(Path log, long applied) throws IOException {
-        if (!Files.isDirectory(log)) {
-            return;
-        }
-        List<Path> open;
-        try (Stream<Path> files = Files.list(log)) {
-            open =
-                    files.filter(file -> file.getFileName().toString().startsWith(OPEN_FILE))
-                            .toList();
-        }
-        if (open.size() == 1) {
-            cutOffIn(open.getFirst(), applied);
+        List<Path> segments = new LogFiles(log).segments();
+        if (!segments.isEmpty() && LogFiles.isOpen(segments.getLast())) {
+            cutOffIn(segments.getLast(), applied);
         }
     }
 
+    static TornEntry read(Path file) throws IOException {
+        return new TornEntry(Files.readAllBytes(file));
+    }
+
+    /** The index of the last entry before any damage, in a file that begins with this index. */
+    long lastIndex(long first) {
+        Entry whole = lastWhole();
+        return whole.end() == HEADER_BYTES ? first - 1 : whole.index();
+    }
+
+    /** Returns true if only zeros follow the whole entries. */
+    boolean isWhole() {
+        return end() <= HEADER_BYTES || (hasHeader() && end() <= lastWhole().end());
+    }
+
+    /** Returns true if an interrupted sync of entries that were not applied explains the file. */
+    boolean isTorn(long first, long applied) {
+        long last = lastIndex(first);
+        return hasHeader() && last >= applied && isTorn(lastWhole().end(), end(), last, applied);
+    }
+
+    private boolean hasHeader() {
+        return file.length >= HEADER_BYTES
+                && new String(file, 0, HEADER_BYTES, StandardCharsets.US_ASCII).equals("RaftLog1");
+    }
+
     private static void cutOffIn(Path file, long applied) throws IOException {
-        TornEntry found = new TornEntry(Files.readAllBytes(file));
-        Entry whole = found.lastWhole();
-        int at = whole.end();
-        long last =
-                at == HEADER_BYTES
-                        ? Long.parseLong(
-                                        file.getFileName().toString().substring(OPEN_FILE.length()))
-                                - 1
-                        : whole.index();
-        int end = found.end();
-        if (end <= at || last < applied || !found.isTorn(at, end, last, applied)) {
+        TornEntry found = read(file);
+        long first = LogFiles.firstIndex(file);
+        if (found.isWhole() || !found.isTorn(first, applied)) {
             return;
         }
+        int at = found.lastWhole().end();
+        int end = found.end();
+        long last = found.lastIndex(first);
         Path copy = Files.createTempFile(file.getParent(), "set-aside-", "");
         DurableFile.replace(copy, found.file);
         LOG.warn(
@@ -140,6 +152,9 @@ final class TornEntry {
                 length == null || length.value() <= 0
                         ? end
                         : length.end() + length.value() + CHECKSUM_BYTES;
+        if (claimed > file.length && end == file.length) {
+            return true;
+        }
         long needed = Math.min(file.length, Math.max(end, claimed));
         for (int from = at; from < needed; from = sectorAfter(from)) {
             if (isEmpty(from, Math.min(file.length, sectorAfter(from)))) {

@@ -90,7 +90,7 @@ public final class RaftHost implements Closeable {
      */
     public void start(TermIndex opened) throws IOException, ControllerStartException {
         checkPort();
-        server.start();
+        directory.load(server);
         if (view.division().getInfo().isListener()) {
             inside().pauseElections(true);
             inside().leaveListenerRole();
