@@ -56,6 +56,7 @@ public final class ServerMain {
      * 70-73 see the operations guide.
      */
     public static void main(String[] args) {
+        Locale.setDefault(Locale.ROOT); // programs read what this process writes
         OutOfMemory.endsProcess();
         if (args.length > 0 && (args[0].equals("dev") || args[0].equals("start"))) {
             STOP.arm();
