@@ -79,10 +79,10 @@ final class CsvSource implements EventSource {
             }
             return null;
         } catch (IOException | IllegalArgumentException e) {
-
+            boolean lacksColumn = String.valueOf(e.getMessage()).startsWith(JsonField.MISSING);
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "line " + position + ": " + e.getMessage(),
+                    "line " + position + ": " + e.getMessage() + (lacksColumn ? TITLE : ""),
                     "correct it and publish again, with the header line",
                     e);
         }

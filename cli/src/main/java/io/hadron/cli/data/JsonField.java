@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A field of JSON objects: its name, or names with dots for a nested field. */
 record JsonField(String path, boolean anyCase) {
+    static final String MISSING = "there is no field ";
     private static final int NAMED_FIELDS = 20;
 
     /**
@@ -34,7 +35,7 @@ record JsonField(String path, boolean anyCase) {
             if (found.size() != 1) {
                 throw new IllegalArgumentException(
                         found.isEmpty()
-                                ? "there is no field " + path + " among " + others
+                                ? MISSING + path + " among " + others
                                 : "the field " + path + " appears twice");
             }
             return found.getFirst().orElse(null);

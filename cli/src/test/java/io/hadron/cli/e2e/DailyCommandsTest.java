@@ -102,6 +102,7 @@ class DailyCommandsTest {
                     a,b~1,2~3       | --csv             | line 3: the row has 1 columns
                     Title~a,b~1,2   | --csv             | --skip-lines
                     t~01/02/2026    | --csv --time-field t | --time-format
+                    Title~Sub~a~1   | --csv --key-field a | --skip-lines
                     a,a~1,2         | --csv             | twice
                     a,b~1,"2~3,4    | --csv             | line 2: not CSV
                     {"k":1}~{"j":2} | --key-field k     | line 2: there is no field k among [j]
