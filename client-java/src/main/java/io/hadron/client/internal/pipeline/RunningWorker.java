@@ -106,22 +106,31 @@ final class RunningWorker implements StageWorker {
     private void watch() {
         for (TimedTask task : running) {
             if (task.interruptIfLate()) {
-                settings.reports()
-                        .report(
-                                "attempt "
-                                        + task.attempt()
-                                        + " at "
-                                        + settings
-                                        + " for "
-                                        + task.instance(),
-                                Failures.of(
-                                        ErrorCode.STALE_DELIVERY,
-                                        "the handler has overrun its time limit and is interrupted; it counts against maxInFlight until it returns"));
+                reportLate(
+                        task,
+                        "the handler has overrun its time limit and is interrupted; it counts against maxInFlight until it returns");
+            } else if (task.needsReminder()) {
+                reportLate(
+                        task,
+                        "the handler ignores its interrupt on the thread "
+                                + task.threadName()
+                                + "; such handlers block "
+                                + running.stream().filter(TimedTask::isOver).count()
+                                + " of the worker's "
+                                + settings.maxInFlight()
+                                + " threads; give its calls a time limit, or restart the process");
             }
         }
         if (!ended.isDone()) {
             lane.later(WATCH_MS, this::watch);
         }
+    }
+
+    private void reportLate(TimedTask task, String message) {
+        settings.reports()
+                .report(
+                        "attempt " + task.attempt() + " at " + settings + " for " + task.instance(),
+                        Failures.of(ErrorCode.STALE_DELIVERY, message));
     }
 
     private void refresh() {
@@ -319,13 +328,18 @@ final class RunningWorker implements StageWorker {
                 Calls.await(ended);
             }
         } else if (mayWait) {
-            shutDown();
+            shutDown(false);
         } else {
-            new Thread(this::shutDown, "hadron-stage-close").start();
+            boolean patient = inHandler.get();
+            new Thread(() -> shutDown(patient), "hadron-stage-close").start();
         }
     }
 
-    private void shutDown() {
+    /**
+     * @param patient whether running handlers keep their whole time limit, because a handler has
+     *     asked for the close
+     */
+    private void shutDown(boolean patient) {
         try {
             lane.loop().execute(() -> channels.forEach(StageChannel::drain));
             handlers.shutdown();
@@ -341,6 +355,9 @@ final class RunningWorker implements StageWorker {
                                         + running.size());
             }
             if (!handlers.awaitTermination(HANDLERS_SECONDS - QUIET_SECONDS, TimeUnit.SECONDS)) {
+                while (patient && !running.stream().allMatch(TimedTask::isOver)) {
+                    handlers.awaitTermination(WATCH_MS, TimeUnit.MILLISECONDS);
+                }
                 handlers.shutdownNow();
             }
             CompletableFuture.supplyAsync(

@@ -14,10 +14,15 @@ final class TimedTask implements StageTask {
 
     private static final long LONGEST_NANOS = TimeUnit.DAYS.toNanos(7);
 
+    private static final long FIRST_REMINDER_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final StageTask task;
     private final Thread handler = Thread.currentThread();
     private final long sinceNanos = System.nanoTime();
     private long limitNanos;
+    private long remindNanos;
+    private boolean interrupted;
     private boolean over;
 
     /** Begins the time limit. Call it on the handler's thread. */
@@ -32,12 +37,32 @@ final class TimedTask implements StageTask {
             return false;
         }
         over = true;
+        interrupted = true;
+        remindNanos = System.nanoTime() + FIRST_REMINDER_NANOS;
         handler.interrupt();
         return true;
     }
 
+    /** Returns true from time to time while the handler ignores its interrupt. */
+    synchronized boolean needsReminder() {
+        if (!interrupted || System.nanoTime() - remindNanos < 0) {
+            return false;
+        }
+        remindNanos = System.nanoTime() + REMINDER_NANOS;
+        return true;
+    }
+
+    synchronized boolean isOver() {
+        return over;
+    }
+
+    String threadName() {
+        return handler.getName();
+    }
+
     /** The handler has returned. Its thread gets no interrupt from now on. */
     synchronized void returned() {
+        interrupted = false;
         over = true;
     }
 
