@@ -1,6 +1,8 @@
 package io.hadron.cli.pipeline;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.EventJson;
@@ -11,7 +13,11 @@ import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Names;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -71,6 +77,13 @@ final class TaskLines {
                                         + String.join(", ", RESULTS));
                     }
                 });
+        for (String name : List.of("reject", "retryAfter", "extend", "reason")) {
+            boolean absent = name.equals("reason") ? !node.hasNonNull(name) : !node.has(name);
+            if (!absent && !node.path(name).isTextual()) {
+                throw new IllegalArgumentException(
+                        name + " must be a string; leave the field out if it does not apply");
+            }
+        }
         if (Stream.of("outputs", "retryAfter", "reject", "extend").filter(node::has).count() > 1) {
             throw new IllegalArgumentException(
                     "a line has only one of outputs, retryAfter, reject and extend");
@@ -110,9 +123,39 @@ final class TaskLines {
             if (!node.isObject()) {
                 throw new IllegalArgumentException(problem);
             }
+            try (JsonParser parser = Json.parser(line)) {
+                refuseDuplicates(parser, parser.nextToken());
+            }
             return node;
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(problem, e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The last of two equal names would win in silence. A record's value is the user's data. */
+    private static void refuseDuplicates(JsonParser parser, JsonToken start) throws IOException {
+        if (start == JsonToken.START_ARRAY) {
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                refuseDuplicates(parser, parser.currentToken());
+            }
+        } else if (start == JsonToken.START_OBJECT) {
+            Set<String> names = new HashSet<>();
+            for (String name = parser.nextFieldName();
+                    name != null;
+                    name = parser.nextFieldName()) {
+                if (!names.add(name)) {
+                    throw new IllegalArgumentException(
+                            "the field " + Names.quoted(name) + " appears twice");
+                }
+                JsonToken value = parser.nextToken();
+                if (name.equals("value")) {
+                    parser.skipChildren();
+                } else {
+                    refuseDuplicates(parser, value);
+                }
+            }
         }
     }
 
