@@ -5,14 +5,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -23,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * wait for it is without a limit.
  */
 public final class Program implements AutoCloseable {
+    /** After a signal, running programs get this long before they get SIGTERM. */
+    private static final long GRACE_SECONDS = 20;
+
+    /** The time that a command with programs needs for its stop. */
+    public static final long STOP_SECONDS = GRACE_SECONDS + 15;
+
     private static final int MAX_LINE_BYTES = 32 << 20;
     private static final long LAST_WORDS_MS = 500;
     private static final long TERM_SECONDS = 5;
@@ -34,6 +44,8 @@ public final class Program implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("program-in").factory());
     private final Thread output;
     private final Thread errors;
+    private final AtomicInteger writes = new AtomicInteger();
+    private volatile @Nullable Path outputThread;
     private volatile String lastError = "";
     private volatile @Nullable String unreadable;
     private volatile boolean stopped;
@@ -48,6 +60,7 @@ public final class Program implements AutoCloseable {
     }
 
     private void readOutput() {
+        outputThread = Rest.ownThread();
         try {
             try (LineReader reader = new LineReader(process.getInputStream(), MAX_LINE_BYTES)) {
                 for (byte[] line = reader.next(); line != null; line = reader.next()) {
@@ -86,6 +99,7 @@ public final class Program implements AutoCloseable {
     /** Writes to the program in the background. With {@code last}, its input ends afterwards. */
     public void write(byte[] bytes, boolean last) {
         lastError = lines.isEmpty() && !last ? "" : lastError;
+        writes.incrementAndGet();
         input.execute(() -> {
             try {
                 process.getOutputStream().write(bytes);
@@ -96,6 +110,8 @@ public final class Program implements AutoCloseable {
             } catch (IOException e) {
                 // A program need not read its input. Its output and exit code tell the result.
                 return;
+            } finally {
+                writes.decrementAndGet();
             }
         });
     }
@@ -109,8 +125,18 @@ public final class Program implements AutoCloseable {
         return line.orElse(null);
     }
 
-    boolean hasLine() {
-        return lines.stream().anyMatch(line -> line.isPresent() && !line.get().isBlank());
+    /** Tells whether the program waits for more input, and all its lines have been taken. */
+    boolean rests() {
+        Path reader = outputThread;
+        return reader != null
+                && writes.get() == 0
+                && Rest.reached(process.pid(), reader)
+                && lines.isEmpty();
+    }
+
+    /** Returns why the output has ended early, or null if all of it was readable. */
+    @Nullable String unreadable() {
+        return unreadable;
     }
 
     /** Tells whether the program runs and has printed nothing that nobody asked for. */
@@ -137,6 +163,18 @@ public final class Program implements AutoCloseable {
                 : "exit code "
                         + process.exitValue()
                         + (lastError.isEmpty() ? "" : ": " + lastError);
+    }
+
+    /** Stops the programs that are still in the collection after the grace. */
+    public static void stopSoon(Collection<Program> running, Consumer<String> say) {
+        say.accept("Stopping: running programs get " + GRACE_SECONDS + " s, then SIGTERM.");
+        CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS)
+                .execute(() ->
+                        running.forEach(program ->
+                                Thread.ofPlatform()
+                                        .daemon()
+                                        .name("program-stop")
+                                        .start(program::stop)));
     }
 
     /** Sends SIGTERM to the program and its children, and kills those that outlast five seconds. */

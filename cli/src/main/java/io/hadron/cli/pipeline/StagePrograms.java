@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +24,17 @@ import org.jspecify.annotations.Nullable;
  * time or prints nonsense is killed. Thread-safe.
  */
 final class StagePrograms implements AutoCloseable {
-    /** After a signal, running programs get this long before they get SIGTERM. */
-    static final long GRACE_SECONDS = 20;
+    /** The wait for a program to come to rest after a result without a key. */
+    private static final Duration REST = Duration.ofSeconds(2);
 
-    /** A program that does not name its first answer must stay quiet for this long after it. */
-    private static final long PROBATION_MS = 500;
+    /** The wait for the end of a program whose input has ended. */
+    private static final Duration END = Duration.ofSeconds(10);
+
+    /** Replaces either wait once it has been in vain, so that not every task pays for it. */
+    private static final Duration BRIEF = Duration.ofMillis(50);
+
+    private static final String TWO_RESULTS =
+            "the program printed two results; print one line for each task, and other text on standard error";
 
     /**
      * A program ends a little after its time limit, so that the timeline names the limit as the
@@ -39,9 +45,12 @@ final class StagePrograms implements AutoCloseable {
     private final String command;
     private final TaskLines lines;
     private final Consumer<String> say;
-    private final Queue<Kept> idle = new ConcurrentLinkedQueue<>();
+    private final Queue<Program> idle = new ConcurrentLinkedQueue<>();
     private final Set<Program> all = ConcurrentHashMap.newKeySet();
-    private volatile boolean keeps;
+    private final boolean kept;
+    private final AtomicBoolean restless = new AtomicBoolean();
+    private volatile boolean rested;
+    private volatile boolean endless;
     private volatile boolean named;
 
     /**
@@ -49,23 +58,22 @@ final class StagePrograms implements AutoCloseable {
      */
     StagePrograms(String command, boolean kept, TaskLines lines, Consumer<String> say) {
         this.command = command;
-        this.keeps = kept;
+        this.kept = kept;
         this.lines = lines;
         this.say = say;
     }
 
     StageOutcome handle(StageTask task) throws IOException, InterruptedException {
         Program known = idleProgram();
-        boolean kept = known != null || keeps;
         Program program = known != null ? known : start();
         String failure;
         try {
-            StageOutcome outcome = run(program, task, kept);
-            if (kept) {
-                keep(program, known == null);
+            Result result = run(program, task);
+            if (result.reusable) {
+                idle.add(program);
                 program = null;
             }
-            return outcome;
+            return result.outcome;
         } catch (TimeoutException e) {
             failure = "the program was stopped after its time limit";
         } catch (IllegalArgumentException | HadronException e) {
@@ -85,35 +93,20 @@ final class StagePrograms implements AutoCloseable {
         return StageOutcome.retryLater(failure);
     }
 
-    /**
-     * A kept program with a line too many would answer each task with the result of the one before.
-     */
-    private @Nullable Program idleProgram() throws InterruptedException {
-        for (Kept known = idle.poll(); known != null; known = idle.poll()) {
-            TimeUnit.NANOSECONDS.sleep(known.trustedNanos - System.nanoTime());
-            Program program = known.program;
-            if (keeps && program.isIdle()) {
+    private @Nullable Program idleProgram() {
+        for (Program program = idle.poll(); program != null; program = idle.poll()) {
+            if (program.isIdle()) {
                 return program;
             }
-            if (keeps && program.hasLine()) {
-                keeps = false;
-                say.accept(
-                        "warning: the program printed a line without a task, so each task gets a process of its own from now on; print one line for each task");
-            } else if (keeps) {
-                say.accept("warning: the program has ended; it is started again");
-            }
+            say.accept(
+                    "warning: the program has ended, or printed a line without a task; it is started again");
             end(program);
         }
         return null;
     }
 
-    /** An idle program, and the time from which it may get a task. */
-    private record Kept(Program program, long trustedNanos) {}
-
-    private void keep(Program program, boolean first) {
-        long quietMs = first && !named ? PROBATION_MS : 0;
-        idle.add(new Kept(program, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(quietMs)));
-    }
+    /** The outcome of a task, and whether its program may get another one. */
+    private record Result(StageOutcome outcome, boolean reusable) {}
 
     private Program start() throws IOException {
         Program started = new Program(command, say);
@@ -121,7 +114,7 @@ final class StagePrograms implements AutoCloseable {
         return started;
     }
 
-    private StageOutcome run(Program program, StageTask task, boolean kept)
+    private Result run(Program program, StageTask task)
             throws InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + task.timeout().plus(SLACK).toNanos();
         program.write((lines.task(task) + "\n").getBytes(StandardCharsets.UTF_8), !kept);
@@ -139,7 +132,7 @@ final class StagePrograms implements AutoCloseable {
                                 : StageSpec.MAX_TIMEOUT;
                 deadline += Math.max(0, System.nanoTime() + more.plus(SLACK).toNanos() - deadline);
             } else if (outcome != null) {
-                throw new IllegalArgumentException("the program printed two results");
+                throw new IllegalArgumentException(TWO_RESULTS);
             } else if (kept) {
                 if (named && !answer.named()) {
                     throw new IllegalArgumentException(
@@ -148,7 +141,9 @@ final class StagePrograms implements AutoCloseable {
                 if (answer.named()) {
                     named = true;
                 }
-                return Objects.requireNonNull(answer.outcome());
+                return new Result(
+                        Objects.requireNonNull(answer.outcome()),
+                        answer.named() || finishes(program, task, deadline));
             } else {
                 outcome = answer.outcome();
             }
@@ -158,7 +153,69 @@ final class StagePrograms implements AutoCloseable {
             throw new IllegalArgumentException(
                     Objects.requireNonNullElse(failure, "the program ended without a result"));
         }
-        return Objects.requireNonNullElse(outcome, StageOutcome.done());
+        return new Result(Objects.requireNonNullElse(outcome, StageOutcome.done()), false);
+    }
+
+    /**
+     * Holds back a result without a key until the program has finished with the task, because a
+     * further line would answer the next one. Returns false if the program must get no other task.
+     */
+    private boolean finishes(Program program, StageTask task, long deadline)
+            throws InterruptedException {
+        long until = within(rested || !restless.get() ? REST : BRIEF, deadline);
+        long pauseNanos = 50_000;
+        while (!program.rests()) {
+            if (endsBy(program, task, System.nanoTime() + pauseNanos)) {
+                return false;
+            }
+            if (System.nanoTime() - until >= 0) {
+                retire(program, task, deadline);
+                return false;
+            }
+            pauseNanos = Math.min(2 * pauseNanos, BRIEF.toNanos() / 5);
+        }
+        rested = true;
+        return true;
+    }
+
+    private void retire(Program program, StageTask task, long deadline)
+            throws InterruptedException {
+        if (!restless.getAndSet(true)) {
+            say.accept(
+                    "warning: cannot tell that the program waits for its next task, so it is started again for each such task; copy the task's idempotencyKey into each result to keep it running");
+        }
+        program.write(new byte[0], true);
+        if (!endsBy(program, task, within(endless ? BRIEF : END, deadline))) {
+            endless = true;
+        }
+    }
+
+    /** Leaves most of the task's remaining time for the stop of the program and the commit. */
+    private static long within(Duration wait, long deadline) {
+        long now = System.nanoTime();
+        return now + Math.min(wait.toNanos(), (deadline - SLACK.toNanos() - now) / 3);
+    }
+
+    /** Reads on after a result. Returns true at the end of the output. Fails at a second result. */
+    private static boolean endsBy(Program program, StageTask task, long until)
+            throws InterruptedException {
+        try {
+            for (String line = program.next(until); line != null; line = program.next(until)) {
+                if (!line.isBlank()
+                        && TaskLines.answer(line, task.idempotencyKey()).outcome() != null) {
+                    throw new IllegalArgumentException(TWO_RESULTS);
+                }
+                if (System.nanoTime() - until >= 0) {
+                    return false;
+                }
+            }
+        } catch (TimeoutException e) {
+            return false;
+        }
+        if (program.unreadable() != null) {
+            throw new IllegalArgumentException(program.unreadable());
+        }
+        return true;
     }
 
     private void end(Program program) {
@@ -168,13 +225,7 @@ final class StagePrograms implements AutoCloseable {
 
     /** Stops the programs that still run after the grace. */
     void closeSoon() {
-        CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS)
-                .execute(() ->
-                        all.forEach(program ->
-                                Thread.ofPlatform()
-                                        .daemon()
-                                        .name("program-stop")
-                                        .start(program::stop)));
+        Program.stopSoon(all, say);
     }
 
     /** Ends the input of the kept programs, and gives them a moment to finish. */

@@ -65,7 +65,7 @@ final class WorkCommand extends PipelineCommand.OfPipeline {
         }
         AtomicLong begun = new AtomicLong();
         CompletableFuture<StageWorker> started = new CompletableFuture<>();
-        try (StopSignal stop = new StopSignal(StagePrograms.GRACE_SECONDS + 15);
+        try (StopSignal stop = new StopSignal(Program.STOP_SECONDS);
                 StagePrograms programs =
                         new StagePrograms(command, lines, new TaskLines(jsonValues), session::say);
                 StageWorker running =
@@ -89,10 +89,6 @@ final class WorkCommand extends PipelineCommand.OfPipeline {
                 if (!stop.stopped()) {
                     Thread.currentThread().interrupt();
                 }
-                session.say(
-                        "Stopping: running programs get "
-                                + StagePrograms.GRACE_SECONDS
-                                + " s, then SIGTERM.");
                 programs.closeSoon();
             }
         }

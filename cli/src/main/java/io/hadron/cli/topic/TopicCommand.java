@@ -28,7 +28,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -319,7 +321,8 @@ public final class TopicCommand {
                         "a VALUE and --exec exclude each other", "use one of them");
             }
             AtomicLong seen = new AtomicLong();
-            try (StopSignal stop = new StopSignal();
+            Set<Program> running = ConcurrentHashMap.newKeySet();
+            try (StopSignal stop = new StopSignal(Program.STOP_SECONDS);
                     Subscription subscription =
                             session.client()
                                     .topics()
@@ -329,20 +332,29 @@ public final class TopicCommand {
                                                 seen.incrementAndGet();
                                                 return content.event(
                                                         command != null
-                                                                ? execute(session, command, request)
+                                                                ? execute(
+                                                                        session, command, request,
+                                                                        running)
                                                                 : value != null
                                                                         ? utf8(value)
                                                                         : request.value());
                                             })) {
                 session.say("Answering requests on " + pattern + ". Ctrl-C ends.");
-                return follow(session, stop, subscription, seen, count);
+                int code = follow(session, stop, subscription, seen, count);
+                if (stop.stopped() && command != null) {
+                    Program.stopSoon(running, session::say);
+                }
+                return code;
             }
         }
 
-        private static byte[] execute(Session session, String command, TopicMessage request)
+        private static byte[] execute(
+                Session session, String command, TopicMessage request, Set<Program> running)
                 throws IOException, InterruptedException {
             long deadline = System.nanoTime() + session.timeout().toNanos();
-            try (Program program = new Program(command, session::say)) {
+            Program program = new Program(command, session::say);
+            running.add(program);
+            try (program) {
                 program.write(Objects.requireNonNullElse(request.value(), new byte[0]), true);
                 StringJoiner reply = new StringJoiner("\n");
                 for (String line = program.next(deadline);
@@ -359,7 +371,9 @@ public final class TopicCommand {
                 return utf8(reply.toString());
             } catch (TimeoutException e) {
                 throw new IOException(
-                        "the command was killed after " + session.timeout().toSeconds() + " s", e);
+                        "the command was stopped after " + session.timeout().toSeconds() + " s", e);
+            } finally {
+                running.remove(program);
             }
         }
     }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -276,6 +277,33 @@ class PipelinesTest {
                     .isZero();
             assertThat(List.of(sub.line(), sub.line())).containsExactly("one", "two");
             assertThat(List.of(sub.exitCode(), reply.exitCode())).containsOnly(0);
+        }
+    }
+
+    @Test
+    void aStoppedResponderFinishesItsRequest(@TempDir Path folder)
+            throws IOException, InterruptedException {
+        Path go = folder.resolve("go");
+        String topic = namespace + ".slow";
+        try (CliProcess reply =
+                new CliProcess(
+                        node.url(),
+                        "topic",
+                        "reply",
+                        topic,
+                        "--timeout",
+                        "60s",
+                        "--exec",
+                        "echo begun >&2; until [ -e " + go + " ]; do sleep 0.05; done; cat")) {
+            reply.awaitMessage("Answering");
+            CompletableFuture<CliRun> request =
+                    CompletableFuture.supplyAsync(() -> run("topic", "request", topic, "seat"));
+            reply.awaitMessage("begun");
+            reply.interrupt();
+            reply.awaitMessage("Stopping");
+            Files.createFile(go);
+            assertThat(request.join().json().path("value").asText()).isEqualTo("seat");
+            assertThat(reply.exitCode()).isZero();
         }
     }
 

@@ -1,0 +1,125 @@
+package io.hadron.cli.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.Event;
+import io.hadron.client.StageOutcome;
+import io.hadron.client.StageTask;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests real programs without a node. They answer with a rejection that counts their tasks. */
+@Timeout(60)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the rest of a program is read from /proc")
+class StageProgramsTest {
+    private static final String ANSWER = "n=$((n + 1)); echo '{\"reject\": \"'$n'\"}'";
+
+    private final List<String> said = new CopyOnWriteArrayList<>();
+
+    private static String loop(String body) {
+        return "n=0; while read -r task; do " + body + "; done";
+    }
+
+    private List<String> answers(String command, int tasks)
+            throws IOException, InterruptedException {
+        List<String> answers = new ArrayList<>();
+        try (StagePrograms programs =
+                new StagePrograms(command, true, new TaskLines(false), said::add)) {
+            for (int i = 0; i < tasks; i++) {
+                answers.add(
+                        switch (programs.handle(StageTask.of(Event.record(null, "v")))) {
+                            case StageOutcome.Reject reject -> reject.reason();
+                            case StageOutcome.RetryLater retry ->
+                                    retry.reason().contains("two results") ? "two" : retry.reason();
+                            default -> "done";
+                        });
+            }
+        }
+        return answers;
+    }
+
+    @Test
+    void aCorrectProgramKeepsItsProcess() throws IOException, InterruptedException {
+        assertThat(answers(loop(ANSWER + "; echo"), 3)).containsExactly("1", "2", "3");
+        assertThat(answers("cat | (" + loop(ANSWER) + ") | cat", 3)).containsExactly("1", "2", "3");
+        assertThat(said).isEmpty();
+    }
+
+    @Test
+    void aLineTooManyFailsItsOwnTask() throws IOException, InterruptedException {
+        assertThat(answers(loop(ANSWER + "; echo {}"), 2)).containsExactly("two", "two");
+    }
+
+    @Test
+    void aLateAndRareLineFailsItsOwnTask() throws IOException, InterruptedException {
+        String late = loop(ANSWER + "; if [ $n = 2 ]; then sleep 0.2; echo {}; fi");
+        assertThat(answers(late, 3)).containsExactly("1", "two", "1");
+        assertThat(answers("cat | (" + late + ")", 3)).containsExactly("1", "two", "1");
+    }
+
+    @Test
+    void aLineOfABackgroundJobFailsItsOwnTask() throws IOException, InterruptedException {
+        assertThat(answers(loop(ANSWER + "; (sleep 0.2; echo {}) & :"), 1)).containsExactly("two");
+    }
+
+    @Test
+    void aBannerIsNoResult() throws IOException, InterruptedException {
+        assertThat(answers("echo {}; sleep 0.2; " + loop(ANSWER), 2)).containsExactly("two", "two");
+    }
+
+    @Test
+    void aProgramThatNeverRestsGetsOneTask() throws IOException, InterruptedException {
+        assertThat(answers("sleep 600 & " + loop(ANSWER) + "; kill $!", 2))
+                .containsExactly("1", "1");
+        assertThat(said).anyMatch(line -> line.contains("idempotencyKey"));
+    }
+
+    @Test
+    void aProgramThatNamesItsResultsNeedNotRest() throws IOException, InterruptedException {
+        String key = StageTask.of(Event.record(null, "v")).idempotencyKey();
+        String named = ANSWER.replace("{", "{\"idempotencyKey\": \"" + key + "\", ");
+        assertThat(answers("sleep 600 & " + loop(named) + "; kill $!", 2))
+                .containsExactly("1", "2");
+    }
+
+    @Test
+    void aProgramHasTimeAfterSigterm(@TempDir Path folder)
+            throws IOException, InterruptedException, TimeoutException {
+        Path tidy = folder.resolve("tidy");
+        try (Program program =
+                new Program(
+                        "trap 'sleep 0.2; touch " + tidy + "; exit' TERM; echo ready; read -r line",
+                        said::add)) {
+            assertThat(program.next(System.nanoTime() + TimeUnit.MINUTES.toNanos(1)))
+                    .isEqualTo("ready");
+        }
+        assertThat(tidy).exists();
+    }
+
+    @Test
+    void ambiguousLinesAreRefused() {
+        Map.of(
+                        "{'reject': 'a', 'reject': 'b'}", "twice",
+                        "{'outputs': {'o': {'value': 1}, 'o': {'value': 2}}}", "twice",
+                        "{'notices': [{'topic': 'a', 'topic': 'b'}]}", "twice",
+                        "{'reject': false}", "must be a string",
+                        "{'reject': null}", "must be a string",
+                        "{'retryAfter': '1s', 'reason': {}}", "must be a string",
+                        "{'extend': []}", "must be a string")
+                .forEach((line, problem) ->
+                        assertThatThrownBy(() -> TaskLines.answer(line.replace('\'', '"'), "k"))
+                                .hasMessageContaining(problem));
+    }
+}
