@@ -6,6 +6,7 @@ import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.cluster.quorum.OnlyCopies;
@@ -69,6 +70,14 @@ final class NodeAnswers {
 
     /** Refuses a drain that could not end, but would keep new partitions away from the node. */
     private static void checkDrain(MetadataView view, NodeId id) throws RequestFailure {
+        String lack = HeapNeed.lackForDrain(view, id);
+        if (lack != null) {
+            throw new RequestFailure(
+                    Failures.builder(ErrorCode.IN_USE, lack)
+                            .setAdvice(
+                                    "Add a node, or start the others with more heap (HADRON_HEAP); then drain.")
+                            .build());
+        }
         long stuck = Drains.stuck(view, id);
         if (stuck > 0 || Drains.isLast(view, id)) {
             throw new RequestFailure(

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the heap that nodes need for their partitions, and refuses change sets for which a node
@@ -110,5 +111,41 @@ public final class HeapNeed {
                         + setting(after)
                         + " (HADRON_HEAP), or make fewer partitions"
                         + (added > 0 ? ": " + fit + " more fit" : " or consumer groups"));
+    }
+
+    /**
+     * Returns why the other nodes have too little heap for the replicas of a drained node, or null.
+     * Nodes that do not report their heap count as large enough.
+     */
+    public static @Nullable String lackForDrain(MetadataView view, NodeId drained) {
+        List<NodeInfo> others =
+                view.nodes().stream()
+                        .filter(node -> node.isUsable() && !node.id().equals(drained))
+                        .toList();
+        long free = 0;
+        for (NodeInfo node : others) {
+            if (node.profile().heapBytes() == 0) {
+                return null;
+            }
+            free += Math.max(0, node.profile().heapBytes() - of(view, node.id()));
+        }
+        long moved =
+                HELD_BYTES
+                        * view.controlGroups().stream()
+                                .filter(group ->
+                                        group.isHeldBy(drained)
+                                                && others.stream()
+                                                        .anyMatch(
+                                                                node -> !group.isHeldBy(node.id())))
+                                .count();
+        return moved <= free
+                ? null
+                : "the replicas of node "
+                        + drained
+                        + " need "
+                        + Math.ceilDiv(moved, MIB)
+                        + " MiB of heap, but the other nodes have only "
+                        + free / MIB
+                        + " MiB left";
     }
 }
