@@ -102,7 +102,14 @@ public final class ConsumerController implements LogListener, PartitionListener 
                         directory,
                         services.traffic(),
                         this::deserted);
-        this.pump = new DeliveryPump(leader, partition, channels, services.memory(), directory);
+        this.pump =
+                new DeliveryPump(
+                        leader,
+                        partition,
+                        channels,
+                        services.memory(),
+                        directory,
+                        new HeapLimit(leader, partition, services.logs().reader().backlog()));
         this.participant = new GroupParticipant(log, leader, partition);
         this.pipelineServices =
                 new PipelineServices(

@@ -53,8 +53,10 @@ final class ConsumerJournal implements PipelineLog {
     /** The machine has replayed all records below this offset. Not maintained while it leads. */
     private long applied;
 
-    /** The bytes that the node counts for the open instances of this replica. */
+    /** The bytes that the node counts for the backlog of this replica. */
     private long countedBytes;
+
+    private int countedPipelines;
 
     private boolean leading;
     private boolean stale;
@@ -151,6 +153,7 @@ final class ConsumerJournal implements PipelineLog {
 
     private void rebuild(StoredState state) {
         stale = false;
+        machines = ConsumerSnapshots.Machines.create(); // the heap may not hold the state twice
         machines = snapshots.load(state);
         applied = snapshots.end();
         countBacklog();
@@ -164,6 +167,14 @@ final class ConsumerJournal implements PipelineLog {
                 bytes += Objects.requireNonNull(pipelines.view(id)).openBytes();
             }
         }
+        if (!closed) {
+            for (ObjectId id : machines.groups().groups()) {
+                bytes += Objects.requireNonNull(machines.groups().report(id)).heapBytes();
+            }
+        }
+        int count = closed ? 0 : pipelines.pipelines().size();
+        reader.backlog().addPipelines(count - countedPipelines);
+        countedPipelines = count;
         reader.backlog().add(bytes - countedBytes);
         countedBytes = bytes;
     }
@@ -339,6 +350,7 @@ final class ConsumerJournal implements PipelineLog {
     /** Appends a record of consumer groups. */
     void append(byte[] record, long timestampMs) {
         machines.pipelines().passed(record.length);
+        countBacklog();
         appendRecord(record, timestampMs);
     }
 

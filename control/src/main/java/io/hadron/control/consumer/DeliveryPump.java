@@ -29,6 +29,7 @@ final class DeliveryPump {
     private final ChannelTable channels;
     private final ReadMemory memory;
     private final HeadLimit limit;
+    private final HeapLimit heap;
     private final Map<ObjectId, HeldBatches> held = new TreeMap<>();
     private boolean paused;
 
@@ -43,18 +44,24 @@ final class DeliveryPump {
             StreamController partition,
             ChannelTable channels,
             ReadMemory memory,
-            GroupDirectory directory) {
+            GroupDirectory directory,
+            HeapLimit heap) {
         this.leader = leader;
         this.partition = partition;
         this.channels = channels;
         this.memory = memory;
+        this.heap = heap;
         this.limit =
                 (group, head) ->
-                        partition.intents().undecidedFrom(head) == null
-                                ? Long.MAX_VALUE
-                                : partition
-                                        .visible()
-                                        .headLimit(head, directory.waitsForTransactions(group));
+                        Math.min(
+                                heap.of(group, head),
+                                partition.intents().undecidedFrom(head) == null
+                                        ? Long.MAX_VALUE
+                                        : partition
+                                                .visible()
+                                                .headLimit(
+                                                        head,
+                                                        directory.waitsForTransactions(group)));
     }
 
     /** Hands out all messages that are in memory, and starts reads from disk for the others. */
@@ -148,6 +155,14 @@ final class DeliveryPump {
     private void deliver(DeliveryPlan plan, List<StoredBatch> batches) {
         channels.learnRecordSize(batches);
         if (leader.machine().needsKeys(plan) || RecordScreen.hasDelays(batches)) {
+            // Other partitions may have used the room while this one was reading.
+            long first = plan.ranges().first();
+            if (plan.fresh()
+                    && heap.of(plan.group(), first) - first < (plan.ranges().count() + 1) / 2) {
+                batches.forEach(batch -> batch.payload().release());
+                leader.abandon(plan);
+                return;
+            }
             ScreenedBatches read = RecordScreen.of(plan, batches, partition.intents());
             screened += read.records().size();
             if (leader.screen(plan, read)) {

@@ -42,6 +42,11 @@ final class StartPump {
 
     private static final int MOST_BYTES = 1 << 20;
 
+    /** The shares of the heap for the ended instances, and for the events that are read ahead. */
+    private static final int HISTORY_SHARE = 8;
+
+    private static final int AHEAD_SHARE = 16;
+
     private final ObjectId id;
     private final PipelineWriter writer;
     private final StreamController partition;
@@ -89,6 +94,11 @@ final class StartPump {
         return (int) Math.min(view.room(), own == 0 ? Math.max(1, fit) : fit);
     }
 
+    /** Returns the part of this pipeline and partition in a share of the heap. */
+    private long part(int share) {
+        return writer.services.reader().backlog().part(writer.log.sizes().heapBytes() / share);
+    }
+
     private boolean isHeld(PipelineView view) {
         return view.room() > 0
                 && room(view) == 0
@@ -100,6 +110,8 @@ final class StartPump {
         if (view == null || busy || !partition.isServing()) {
             return;
         }
+        writer.machine.forget(
+                id, (int) Math.min(Integer.MAX_VALUE, part(HISTORY_SHARE) / view.instanceBytes()));
         if (view.graph().revision() != revision) {
             revision = view.graph().revision();
             triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();
@@ -249,7 +261,8 @@ final class StartPump {
     private void scan(BatchReader records) {
         while (records.next()) {
             RecordView record = records.record();
-            if (found.size() + unmatched.size() >= MOST_EVENTS || foundBytes >= MOST_BYTES) {
+            if (found.size() + unmatched.size() >= MOST_EVENTS
+                    || foundBytes >= Math.clamp(part(AHEAD_SHARE), 1, MOST_BYTES)) {
                 to = record.offset();
                 return;
             }

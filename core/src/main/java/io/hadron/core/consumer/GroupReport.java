@@ -8,12 +8,23 @@ import org.jspecify.annotations.Nullable;
 /** Builds status reports about a group without changing it. */
 public final class GroupReport {
 
+    /** The heap for a message in the lane of its key, the largest form of a waiting message. */
+    public static final int MESSAGE_BYTES = 220;
+
     private final GroupState group;
     private final @Nullable GroupLeader leader;
 
     GroupReport(GroupState group, @Nullable GroupLeader leader) {
         this.group = group;
         this.leader = leader;
+    }
+
+    /** Estimates the heap for the messages that wait, with their part of a snapshot. */
+    public long heapBytes() {
+        HeldBack held = group.heldBack();
+        return (long) MESSAGE_BYTES * held.lanes().size()
+                + group.waiting().heapBytes()
+                + held.delayed().heapBytes();
     }
 
     GroupStatus status(long committedEnd) {

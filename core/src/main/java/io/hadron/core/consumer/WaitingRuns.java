@@ -424,4 +424,9 @@ final class WaitingRuns {
         nextUpcomingMs = UNKNOWN;
         idleChunks = Math.min(idleChunks, c);
     }
+
+    /** Estimates the heap, with a snapshot. The first chunk counts as a fixed cost of the group. */
+    long heapBytes() {
+        return Math.max(0, used - 1) * 36L * RunChunk.CAPACITY;
+    }
 }

@@ -22,7 +22,7 @@ import java.util.List;
  *     delayed records; consumer entries 18 to 21, snapshots of version 4</td></tr>
  * <tr><td>6</td><td>pipelines: their objects in the metadata, their records and snapshot keys in the
  *     logs of consumer controllers; topic messages between nodes</td></tr>
- * <tr><td>7</td><td>pipelines: entries 13 and 14, snapshots of version 2</td></tr>
+ * <tr><td>7</td><td>pipelines: entries 13 to 15, snapshots of version 2</td></tr>
  * </table>
  */
 public final class FeatureLevel {

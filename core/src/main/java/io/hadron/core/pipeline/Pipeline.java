@@ -107,8 +107,12 @@ final class Pipeline {
             instances.move(next, Phase.RUNNING);
             advance(next, atMs);
         }
+        shortenHistory(spec.history());
+    }
+
+    void shortenHistory(int kept) {
         Instance old;
-        while ((old = instances.expire(spec.history())) != null) {
+        while ((old = instances.expire(kept)) != null) {
             old.blobs().forEach(payloads::release);
             if (--old.graph.users == 0) {
                 dropUnusedGraphs();

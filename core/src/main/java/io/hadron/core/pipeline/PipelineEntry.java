@@ -100,4 +100,7 @@ public sealed interface PipelineEntry {
 
     /** Events that were read have matched no trigger. Only after {@link Upgraded}. */
     record Unmatched(ObjectId pipeline, long count) implements PipelineEntry {}
+
+    /** The history keeps only this many of its newest instances. Only after {@link Upgraded}. */
+    record Forgotten(ObjectId pipeline, int kept) implements PipelineEntry {}
 }

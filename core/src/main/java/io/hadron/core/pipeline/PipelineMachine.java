@@ -272,6 +272,13 @@ public final class PipelineMachine {
         }
     }
 
+    /** Forgets the oldest ended instances beyond this number. Needs {@link #upgrade}. */
+    public void forget(ObjectId id, int kept) {
+        if (state.upgraded && state.require(id).instances.history.size() > kept) {
+            leading().record.decideLazily(new PipelineEntry.Forgotten(id, kept));
+        }
+    }
+
     public void remove(ObjectId id) {
         leading().desk.dismiss(id);
         leading().record.decide(new Removed(id));

@@ -146,6 +146,7 @@ public final class PipelineRecords {
             }
             case PauseChanged e -> numbers(out, 11, e.pipeline().value(), e.paused() ? 1 : 0);
             case Moved e -> numbers(out, 12, e.pipeline().value(), e.offset());
+            case PipelineEntry.Forgotten e -> numbers(out, 15, e.pipeline().value(), e.kept());
             case PipelineEntry.Upgraded e -> numbers(out, 13, e.dueMs(), e.atMs());
             case PipelineEntry.Unmatched e -> numbers(out, 14, e.pipeline().value(), e.count());
         }
@@ -200,6 +201,7 @@ public final class PipelineRecords {
                             in.readText());
             case 11 -> new PauseChanged(in.readObject(), in.readFlag());
             case 12 -> new Moved(in.readObject(), in.readNumber());
+            case 15 -> new PipelineEntry.Forgotten(in.readObject(), in.readInt());
             case 13 -> new PipelineEntry.Upgraded(in.readNumber(), in.readNumber());
             case 14 -> new PipelineEntry.Unmatched(in.readObject(), in.readNumber());
             default ->

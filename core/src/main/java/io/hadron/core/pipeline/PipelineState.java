@@ -73,6 +73,7 @@ final class PipelineState {
             case Placed e -> placed(e);
             case PauseChanged e -> require(e.pipeline()).paused = e.paused();
             case Moved e -> require(e.pipeline()).moved(e.offset());
+            case PipelineEntry.Forgotten e -> require(e.pipeline()).shortenHistory(e.kept());
             case PipelineEntry.Upgraded e -> {
                 upgraded = true;
                 for (ObjectId id : pipelines.keySet()) {

@@ -88,11 +88,14 @@ class PipelineFormatTest {
                         Stream.of(PipelineEntry.class.getPermittedSubclasses())
                                 .filter(kind ->
                                         kind != PipelineEntry.Upgraded.class
+                                                && kind != PipelineEntry.Forgotten.class
                                                 && kind != PipelineEntry.Unmatched.class)
                                 .toList());
-        assertThat(PipelineRecords.entries(bytes("70000000000d01020e0703")))
+        assertThat(PipelineRecords.entries(bytes("70000000000d01020e07030f0704")))
                 .containsExactly(
-                        new PipelineEntry.Upgraded(1, 2), new PipelineEntry.Unmatched(Rig.ID, 3));
+                        new PipelineEntry.Upgraded(1, 2),
+                        new PipelineEntry.Unmatched(Rig.ID, 3),
+                        new PipelineEntry.Forgotten(Rig.ID, 4));
     }
 
     @Test

@@ -102,6 +102,7 @@ class PipelineReplayTest {
                         rig.machine.upgrade(rig.now);
                     }
                     rig.machine.unmatched(Rig.ID, 2);
+                    rig.machine.forget(Rig.ID, 1);
                 }
                 case 1 -> rig.machine.pause(Rig.ID, random.nextInt(4) == 0);
                 case 2 -> failOver();
