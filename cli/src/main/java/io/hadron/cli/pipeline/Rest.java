@@ -2,6 +2,7 @@ package io.hadron.cli.pipeline;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rest {
     private static final Path PROC = Path.of("/proc");
+
+    /** The place of epoll's time limit in a thread's file {@code syscall}; -1 means none. */
+    private static final int EPOLL_TIMEOUT = 4;
 
     private Rest() {}
 
@@ -38,7 +42,7 @@ final class Rest {
         List<String> second = new ArrayList<>();
         try {
             return pass(pid, reader, first) && pass(pid, reader, second) && first.equals(second);
-        } catch (IOException e) {
+        } catch (IOException | DirectoryIteratorException e) {
             return false; // a process has just ended, or the system does not tell
         }
     }
@@ -55,7 +59,9 @@ final class Rest {
                 String wait = waitOf(thread, seen);
                 if (readsPipe(wait) || wait.equals("do_wait") || wait.equals("ended")) {
                     waits = true;
-                } else if (!wait.contains("futex") && !wait.matches("ep_poll|do_epoll_wait")) {
+                } else if (wait.equals("ep_poll") || wait.equals("do_epoll_wait")) {
+                    waits = waits || (thread.endsWith(pid) && loopIsIdle(thread));
+                } else if (!wait.contains("futex")) {
                     return false; // only the idle threads of a runtime may stand beside the reader
                 }
                 for (String child : read(thread, "children").split(" ", -1)) {
@@ -66,6 +72,23 @@ final class Rest {
             }
         }
         return waits;
+    }
+
+    /** An event loop without a timer or a socket has no work that could still end in a line. */
+    private static boolean loopIsIdle(Path thread) throws IOException {
+        String[] call = read(thread, "syscall").split(" ", -1);
+        if (call.length <= EPOLL_TIMEOUT || !call[EPOLL_TIMEOUT].endsWith("ffffffff")) {
+            return false;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(thread.resolve("fd"))) {
+            for (Path file : files) {
+                String target = Files.readSymbolicLink(file).toString();
+                if (target.startsWith("socket:") || target.contains("[timerfd]")) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Returns the kernel function in which a thread sleeps, and notes how often it has run. */

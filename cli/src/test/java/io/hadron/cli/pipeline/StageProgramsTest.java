@@ -2,11 +2,13 @@ package io.hadron.cli.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.Event;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +74,15 @@ class StageProgramsTest {
     @Test
     void aLineOfABackgroundJobFailsItsOwnTask() throws IOException, InterruptedException {
         assertThat(answers(loop(ANSWER + "; (sleep 0.2; echo {}) & :"), 1)).containsExactly("two");
+    }
+
+    @Test
+    void anEventLoopRestsOnlyWithoutTimers() throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/node")), "needs Node.js");
+        String script =
+                "let n = 0; require('readline').createInterface({input: process.stdin}).on('line', () => { console.log(JSON.stringify({reject: '' + ++n})); if (n == 3) setTimeout(() => console.log('{}'), 200); })";
+        assertThat(answers("/usr/bin/node -e \"" + script + "\"", 3))
+                .containsExactly("1", "2", "two");
     }
 
     @Test
