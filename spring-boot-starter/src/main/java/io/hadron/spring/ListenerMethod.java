@@ -46,6 +46,12 @@ final class ListenerMethod implements Handler {
             throw new IllegalStateException(
                     "a @HadronListener of a proxied bean must not be final: " + declared);
         }
+        if (AopUtils.isCglibProxy(bean) && isHiddenFrom(bean.getClass(), declared)) {
+            throw new IllegalStateException(
+                    "a @HadronListener that a proxied bean inherits from another package must be"
+                            + " public or protected: "
+                            + declared);
+        }
         this.bean = bean;
         this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
@@ -59,6 +65,12 @@ final class ListenerMethod implements Handler {
             }
             arguments.add(argument(type, json));
         }
+    }
+
+    private static boolean isHiddenFrom(Class<?> proxy, Method method) {
+        return (method.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.STATIC))
+                        == 0
+                && !method.getDeclaringClass().getPackageName().equals(proxy.getPackageName());
     }
 
     private static Function<Delivery, Object> argument(

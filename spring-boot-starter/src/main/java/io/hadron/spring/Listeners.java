@@ -11,8 +11,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -31,6 +35,7 @@ final class Listeners implements SmartLifecycle {
     private final HadronClient client;
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final ThreadLocal<Boolean> inListener = ThreadLocal.withInitial(() -> false);
     private volatile boolean running;
 
     Listeners(ApplicationContext context, HadronClient client) {
@@ -42,6 +47,7 @@ final class Listeners implements SmartLifecycle {
     public void start() {
         running = true;
         failures.clear();
+        refuseOtherScopes();
         for (String name : context.getBeanNamesForType(Object.class, false, false)) {
             Class<?> type = context.getType(name, false);
             // An interface proxy hides the annotations of its target.
@@ -50,6 +56,24 @@ final class Listeners implements SmartLifecycle {
                 annotated(AopUtils.getTargetClass(bean))
                         .forEach((method, listener) ->
                                 subscribe(listener, new ListenerMethod(bean, method, this::json)));
+            }
+        }
+    }
+
+    private void refuseOtherScopes() {
+        Set<String> singletons = Set.of(context.getBeanNamesForType(Object.class, false, false));
+        for (String name : context.getBeanNamesForType(Object.class, true, false)) {
+            // The proxy of a scoped bean is a singleton, and listens for its target.
+            if (singletons.contains(name) || ScopedProxyUtils.isScopedTarget(name)) {
+                continue;
+            }
+            Class<?> type = context.getType(name, false);
+            if (type != null && !annotated(type).isEmpty()) {
+                throw new IllegalStateException(
+                        "the bean "
+                                + name
+                                + " has a @HadronListener but is not a singleton. Remove its"
+                                + " scope, or move the method to a singleton.");
             }
         }
     }
@@ -113,7 +137,11 @@ final class Listeners implements SmartLifecycle {
             String letters = resolved(listener.deadLetter());
             builder.createGroup(letters.isEmpty() ? options : options.withDeadLetter(letters));
         }
-        Subscription subscription = builder.handle(handler);
+        Subscription subscription =
+                builder.handle(delivery -> {
+                    inListener.set(true);
+                    return handler.handle(delivery);
+                });
         subscriptions.add(subscription);
         // The thread also keeps an application without a web server alive.
         Thread watch = new Thread(() -> watch(group, subscription), "hadron-listener-" + group);
@@ -141,7 +169,17 @@ final class Listeners implements SmartLifecycle {
 
     @Override
     public void stop() {
-        subscriptions.forEach(Subscription::close);
+        if (inListener.get()) {
+            // Another thread would wait for the listener that is stopping the application.
+            subscriptions.forEach(Subscription::close);
+        } else {
+            Executor ownThread = task -> new Thread(task, "hadron-listener-close").start();
+            CompletableFuture.allOf(
+                            subscriptions.stream()
+                                    .map(each -> CompletableFuture.runAsync(each::close, ownThread))
+                                    .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        }
         subscriptions.clear();
         running = false;
     }

@@ -11,6 +11,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
 import org.springframework.scheduling.annotation.Async;
 
 /**
@@ -96,5 +98,30 @@ class StartTest {
     void aListenerThatReturnsBeforeItsWorkIsRefused() {
         assertThatThrownBy(() -> start(true, Application.class, Unfinished.class))
                 .hasStackTraceContaining("must return void or Outcome");
+    }
+
+    @Scope("prototype")
+    static class Prototype {
+        @HadronListener(stream = "orders", group = "later")
+        void bill(String order) {}
+    }
+
+    @Lazy
+    @Async
+    static class LazyAndDetached {
+        @HadronListener(stream = "orders", group = "later")
+        void bill(String order) {}
+    }
+
+    @Test
+    void aListenerOfAPrototypeIsRefused() {
+        assertThatThrownBy(() -> start(true, Application.class, Prototype.class))
+                .hasStackTraceContaining("is not a singleton");
+    }
+
+    @Test
+    void aLazyBeanIsFoundAndItsAsyncClassRefused() {
+        assertThatThrownBy(() -> start(true, Application.class, LazyAndDetached.class))
+                .hasStackTraceContaining("must not be @Async");
     }
 }
