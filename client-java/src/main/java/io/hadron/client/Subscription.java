@@ -24,8 +24,8 @@ public interface Subscription extends AutoCloseable {
     boolean await(Duration timeout) throws InterruptedException;
 
     /**
-     * Stops the subscription: waits up to 60 seconds for running handlers, sends their settlements,
-     * returns the other messages to the group and leaves it.
+     * Stops the subscription: returns buffered messages to the group, waits up to 60 seconds for
+     * running handlers, sends their settlements and leaves the group.
      *
      * <p>In a handler of this subscription or on a thread of the client, the call returns at once
      * and closing continues in the background.

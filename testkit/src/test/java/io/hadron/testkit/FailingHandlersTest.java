@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Consumer;
-import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
 import io.hadron.client.Outcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
 import io.hadron.client.Transaction;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TransactionLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FailingHandlersTest extends LocalTest {
@@ -48,24 +51,96 @@ class FailingHandlersTest extends LocalTest {
             attempts.add(order.attempt());
             return Outcome.ack();
         });
+        awaitSecond(attempts);
+    }
+
+    @Test
+    void aFailureBeforeTheAckStopsTheHandlersAck() {
+        publish("k", "v");
+        List<Integer> attempts = new CopyOnWriteArrayList<>();
+        group().handle(order -> {
+            try (Transaction tx = hadron.begin()) {
+                assertFails(ErrorCode.UNKNOWN_STREAM, () -> tx.publish("missing", EVENT));
+            }
+            attempts.add(order.attempt());
+            return Outcome.ack();
+        });
+        awaitSecond(attempts);
+    }
+
+    @Test
+    void anExceptionRollsTheOpenTransactionBack() {
+        publish("k", "v");
+        List<Transaction> begun = new CopyOnWriteArrayList<>();
+        group().onError((_, _) -> {})
+                .handle(order -> {
+                    begun.add(order.begin());
+                    throw new IllegalStateException("a bug");
+                });
+        await().until(() -> {
+            hadron.advance(Duration.ofMillis(100));
+            return begun.size() > 1;
+        });
+        assertFails(ErrorCode.TRANSACTION_ENDED, begun.getFirst()::commit);
+    }
+
+    @Test
+    @Tag("slow")
+    void aHandlerWaitsForRoomWithoutLosingAnAttempt() {
+        List<Transaction> others =
+                Stream.generate(hadron::begin).limit(TransactionLimits.OPEN_PER_CHANNEL).toList();
+        others.forEach(Transaction::id);
+        publish("k", "v");
+        List<Integer> attempts = new CopyOnWriteArrayList<>();
+        group().handle(order -> {
+            attempts.add(order.attempt());
+            try (Transaction tx = order.begin()) {
+                tx.publish("out", EVENT);
+                tx.commit();
+            }
+            return Outcome.ack();
+        });
+        await().until(() -> attempts.size() > 1);
+        others.getFirst().rollback();
+        await().until(() -> !values("out").isEmpty());
+        assertThat(attempts).containsOnly(1);
+    }
+
+    @Test
+    void hungHandlersAreNamed() {
+        publish("k", "v");
+        group();
+        List<String> notices = new CopyOnWriteArrayList<>();
+        CountDownLatch wake = new CountDownLatch(1);
+        try (HadronClient client =
+                HadronClient.builder(hadron.url())
+                        .requestTimeout(Duration.ofSeconds(1))
+                        .onNotice(notices::add)
+                        .connect()) {
+            client.subscription("in")
+                    .group("g")
+                    .handle(_ -> {
+                        wake.await();
+                        return Outcome.ack();
+                    });
+            client.topics().subscribe("news", _ -> wake.await());
+            hadron.topics().publish("news", EVENT);
+            try {
+                await().untilAsserted(() ->
+                        assertThat(notices)
+                                .anyMatch(text -> text.contains("group g has not returned"))
+                                .anyMatch(text -> text.contains("news has not returned")));
+            } finally {
+                wake.countDown();
+            }
+        }
+    }
+
+    private void awaitSecond(List<Integer> attempts) {
         await().until(() -> {
             hadron.advance(Duration.ofSeconds(1));
             return attempts.contains(2);
         });
-    }
-
-    @Test
-    void retriesComeAlone() {
-        List.of("a", "b", "c").forEach(value -> publish("k", value));
-        try (Consumer first = group().open()) {
-            for (int taken = 0; taken < 3; ) {
-                DeliveryBatch batch = first.pollBatch(10, SOON);
-                taken += batch.size();
-                batch.forEach(message -> message.nack(Duration.ofMillis(1)));
-            }
-        }
-        hadron.advance(Duration.ofSeconds(1));
-        assertThat(group().open().pollBatch(10, SOON).size()).isEqualTo(1);
     }
 
     @Test

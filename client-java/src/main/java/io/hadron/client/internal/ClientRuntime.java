@@ -9,6 +9,8 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StageBuilder;
+import io.hadron.client.StageWorker;
+import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
 import io.hadron.client.Topics;
 import io.hadron.client.Transaction;
@@ -19,6 +21,7 @@ import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.client.internal.cluster.Workers;
 import io.hadron.client.internal.consume.ReadRequest;
 import io.hadron.client.internal.consume.SubscriptionRequest;
 import io.hadron.client.internal.net.Connector;
@@ -215,15 +218,12 @@ public final class ClientRuntime implements HadronClient {
         // Close consumers first: their handlers may still publish.
         Collections.reverse(parts);
         parts.sort((a, b) -> Boolean.compare(a instanceof Publisher, b instanceof Publisher));
-        for (AutoCloseable part : parts) {
-            try {
-                part.close();
-            } catch (HadronException e) {
-                LOG.warn("failed to close {}", part, e);
-            } catch (Exception e) {
-                throw new IllegalStateException("failed to close " + part, e);
-            }
+        // Another thread would wait for the handler that is closing the client.
+        if (!Workers.onWorker()) {
+            closeTogether(parts.stream().filter(ClientRuntime::hasHandlers).toList());
+            parts.removeIf(ClientRuntime::hasHandlers);
         }
+        parts.forEach(ClientRuntime::closePart);
         try {
             topics.close();
         } catch (HadronException e) {
@@ -238,5 +238,36 @@ public final class ClientRuntime implements HadronClient {
         }
         Calls.await(CompletableFuture.allOf(closing.toArray(new CompletableFuture<?>[0])));
         loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS);
+    }
+
+    private static boolean hasHandlers(AutoCloseable part) {
+        return part instanceof Subscription || part instanceof StageWorker;
+    }
+
+    /** No part takes new work while another waits for its handlers. */
+    private static void closeTogether(List<AutoCloseable> parts) {
+        List<Thread> closers =
+                parts.stream()
+                        .map(part -> new Thread(() -> closePart(part), "hadron-client-close"))
+                        .toList();
+        closers.forEach(Thread::start);
+        try {
+            for (Thread closer : closers) {
+                closer.join();
+            }
+        } catch (InterruptedException e) {
+            closers.forEach(Thread::interrupt);
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void closePart(AutoCloseable part) {
+        try {
+            part.close();
+        } catch (HadronException e) {
+            LOG.warn("failed to close {}", part, e);
+        } catch (Exception e) {
+            throw new IllegalStateException("failed to close " + part, e);
+        }
     }
 }

@@ -125,6 +125,7 @@ public final class ChannelTable {
                                 .setTerm(log.term())
                                 .setEpoch(status.epoch())
                                 .setKnowsTakes(true)
+                                .setKnowsReturns(true)
                                 .build(),
                         List.of());
         channel.opened();

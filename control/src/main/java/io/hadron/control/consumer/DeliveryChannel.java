@@ -50,6 +50,7 @@ final class DeliveryChannel {
     private final SentBatches sent;
     private boolean open;
     private boolean closed;
+    private boolean leaving;
     private volatile boolean awaitingSocket;
 
     private static final class OpenDelivery {
@@ -84,7 +85,7 @@ final class DeliveryChannel {
      * @param recordBytes typical size of a record in this partition
      */
     int takePortion(int recordBytes) {
-        if (!open || closed || isCongested()) {
+        if (!open || closed || leaving || isCongested()) {
             return 0;
         }
         long window = Math.clamp(CONGESTED_BYTES / Math.max(1, recordBytes), 1, MAX_PORTION);
@@ -95,6 +96,11 @@ final class DeliveryChannel {
         allowance -= portion;
         passed += portion;
         return (int) portion;
+    }
+
+    /** Passes no further credit on, so that returned messages go to other members. */
+    void leaving() {
+        leaving = true;
     }
 
     private boolean isCongested() {

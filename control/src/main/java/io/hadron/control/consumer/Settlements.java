@@ -128,6 +128,9 @@ public final class Settlements {
      */
     private static void giveCreditBack(DeliveryChannel channel, List<SettleItem> items) {
         for (SettleItem item : items) {
+            if (item.kind() == SettleItem.SettleAction.RETURN) {
+                channel.leaving();
+            }
             if (!item.kind().keeps()) {
                 channel.settled(item.token().number(), item.ranges().count());
             }
@@ -193,6 +196,14 @@ public final class Settlements {
                     SettleItem.extend(token, offsets, delay == 0 ? SettleItem.BACKOFF : delay);
             case TAKE -> SettleItem.take(token, offsets, false);
             case TAKE_DURABLY -> SettleItem.take(token, offsets, true);
+            case SPARE ->
+                    new SettleItem(
+                            token,
+                            SettleItem.SettleAction.SPARE,
+                            offsets,
+                            delay == 0 ? SettleItem.BACKOFF : delay,
+                            "");
+            case RETURN -> new SettleItem(token, SettleItem.SettleAction.RETURN, offsets, 0, "");
             case UNRECOGNIZED -> throw new IllegalArgumentException("unknown verdict");
         };
     }

@@ -43,7 +43,11 @@ public record SettleItem(
          */
         TAKE,
         /** As {@link #TAKE}, but the answer is sent only when the entry is durable. */
-        TAKE_DURABLY;
+        TAKE_DURABLY,
+        /** As {@link #NACK}, but the messages are not given up after their last attempt. */
+        SPARE,
+        /** A leaving member returns messages that it has not taken. They lose no attempt. */
+        RETURN;
 
         /** Whether the messages stay with the member after the action. */
         public boolean keeps() {

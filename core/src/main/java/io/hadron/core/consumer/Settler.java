@@ -22,6 +22,7 @@ final class Settler {
     private final GroupLeader leader;
     private final long member;
     private final List<SettledItem> settled = new ArrayList<>();
+    private final List<SettleItem> returned = new ArrayList<>(0);
     private final List<GivenUp> givenUp = new ArrayList<>();
 
     Settler(Turn turn, GroupState group, GroupLeader leader, long member) {
@@ -37,6 +38,12 @@ final class Settler {
             results.add(settle(item));
         }
         decide();
+        for (SettleItem item : returned) {
+            Delivery delivery = find(item.token());
+            if (delivery != null) {
+                TakeBack.buffered(turn, group, delivery, item.ranges());
+            }
+        }
         leader.active(member, turn.nowMs());
         boolean early = onlyTakes(items);
         if (!early) {
@@ -126,12 +133,14 @@ final class Settler {
         if (ranges.isEmpty()) {
             return;
         }
-        if (item.kind() != SettleItem.SettleAction.ACK) {
+        if (item.kind() != SettleItem.SettleAction.ACK
+                && item.kind() != SettleItem.SettleAction.RETURN) {
             take(delivery, ranges);
         }
         switch (item.kind()) {
             case ACK -> settled(new SettledItem(delivery.number(), SettledKind.ACKED, ranges, 0));
-            case NACK -> nack(item, delivery, ranges);
+            case NACK, SPARE -> nack(item, delivery, ranges);
+            case RETURN -> returned.add(item);
             case REJECT -> reject(item, delivery, ranges);
             case EXTEND -> extend(item, delivery, ranges);
             case TAKE, TAKE_DURABLY -> {}
@@ -184,7 +193,8 @@ final class Settler {
             OffsetRanges.Builder same = OffsetRanges.builder();
             for (; i < live.size() && live.get(i).attempt() == attempt; i++) {
                 same.add(live.get(i).from(), live.get(i).to());
-                if (group.settings().givesUpAfterFailure(attempt)) {
+                if (item.kind() != SettleItem.SettleAction.SPARE
+                        && group.settings().givesUpAfterFailure(attempt)) {
                     exhausted.add(live.get(i));
                 }
             }

@@ -28,6 +28,15 @@ final class TakeBack {
         decide(turn, group, ReturnCause.MEMBER_GONE, items, exhausted);
     }
 
+    /** Takes back the given offsets, as far as they are still in the member's buffer. */
+    static void buffered(Turn turn, GroupState group, Delivery delivery, OffsetRanges ranges) {
+        OffsetRanges live = ranges.minus(ranges.minus(GroupState.liveRanges(delivery)));
+        OffsetRanges back = group.locks().unlocked(delivery.bufferedIn(live));
+        if (!back.isEmpty()) {
+            decide(turn, group, ReturnCause.MEMBER_GONE, List.of(item(delivery, back)), List.of());
+        }
+    }
+
     /** Takes back all messages that were not settled in time. */
     static void late(Turn turn, GroupState group, GroupLeader leader) {
         if (leader.takeBackFromMs() > turn.nowMs()) {

@@ -57,6 +57,7 @@ final class DeliverySession implements ChannelHandler {
     private volatile boolean open = true;
     private volatile long epoch;
     private volatile boolean reportsTakes;
+    private volatile boolean knowsReturns;
     private final Activity activity = new Activity();
     private final TakeReports takeReports;
     private final LockedSettlements locked;
@@ -83,6 +84,16 @@ final class DeliverySession implements ChannelHandler {
         partitionGroup = group;
         consumerGroup = answer.getConsumerGroupId();
         reportsTakes = answer.getKnowsTakes();
+        knowsReturns = answer.getKnowsReturns();
+    }
+
+    /** Returns whether the node knows the verdicts SPARE and RETURN. Any thread. */
+    boolean knowsReturns() {
+        return knowsReturns;
+    }
+
+    Inbox inbox() {
+        return owner.inbox();
     }
 
     HeldMessage.HandOut originOf(Push push) {
@@ -240,7 +251,7 @@ final class DeliverySession implements ChannelHandler {
         int left = inHand.get();
         activity.seen();
         if (settling.ends()) {
-            owner.inbox().settled(settling.count());
+            owner.inbox().settled(settling.verdict() == Verdict.RETURN ? 0 : settling.count());
             left = inHand.addAndGet(-settling.count());
         }
         if (open) {

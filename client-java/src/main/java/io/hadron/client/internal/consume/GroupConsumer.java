@@ -218,7 +218,7 @@ final class GroupConsumer implements Consumer {
 
     /** Stops handing out messages. Messages handed out before can still be settled. */
     void stopTaking() {
-        inbox.end(closed());
+        inbox.leave(closed());
     }
 
     @Override

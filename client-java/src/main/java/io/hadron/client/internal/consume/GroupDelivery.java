@@ -6,6 +6,7 @@ import io.hadron.client.Transaction;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.transaction.HeldMessage;
 import io.hadron.client.internal.transaction.Transactions;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.Verdict;
 import java.time.Duration;
@@ -40,6 +41,9 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
 
     /** The error of the last transaction that had this ack, if it failed. */
     private volatile @Nullable HadronException failure;
+
+    /** Whether the last transaction that had this ack had other acks, too. */
+    private volatile boolean shared;
 
     GroupDelivery(Push push, int leaderEpoch, RecordView record, int attempt) {
         super(push.session().source(), leaderEpoch, record);
@@ -145,13 +149,19 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
 
     /** After a rollback the group has often taken the message back. That is no error to report. */
     private void sendNack(int delayMs) {
+        if (!handled) {
+            push.session().inbox().suspects().failed(this);
+        }
+        boolean spared =
+                push.session().knowsReturns()
+                        && (lackedRoom() || (shared && attempt <= Suspects.LAST_SHARED_ATTEMPT));
         push.session()
                 .settle(
                         new Settling(
                                 push,
                                 offset(),
                                 1,
-                                Verdict.NACK,
+                                spared ? Verdict.SPARE : Verdict.NACK,
                                 delayMs,
                                 "",
                                 enlisted ? new CompletableFuture<>() : null));
@@ -186,14 +196,51 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
 
     // ------------------------------------------------------------------ transactions
 
+    /**
+     * Returns whether a transaction has touched the message, so that it needs an ack of its own.
+     */
+    boolean needsOwnAck() {
+        return enlisted || failure != null;
+    }
+
+    /** Returns whether the message's transaction was refused because too many were open. */
+    boolean lackedRoom() {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof HadronException known
+                    && known.code() == ErrorCode.TOO_MANY_TRANSACTIONS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean isSettled() {
+        return settled != 0;
+    }
+
+    /** Lets the handler begin again with this message. */
+    void forgetFailure() {
+        failure = null;
+    }
+
+    @Override
+    public void missed(HadronException cause) {
+        if (settled == 0) {
+            failure = cause;
+        }
+    }
+
+    @Override
+    public void shared(boolean withOthers) {
+        shared = withOthers;
+    }
+
     @Override
     public Transaction begin() {
         try {
             return transactions().beginWith(transaction -> transaction.ack(this));
         } catch (HadronException e) {
-            if (settled == 0) {
-                failure = e;
-            }
+            missed(e);
             throw e;
         }
     }
@@ -239,7 +286,8 @@ final class GroupDelivery extends ReceivedMessage implements Delivery, HeldMessa
     }
 
     @Override
-    public void giveUp() {
+    public void giveUp(@Nullable HadronException failure) {
+        this.failure = failure;
         push.session().enlisted(-1);
         sendNack(0);
     }

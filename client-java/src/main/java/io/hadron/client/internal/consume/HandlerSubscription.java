@@ -6,8 +6,10 @@ import io.hadron.client.Handler;
 import io.hadron.client.Outcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.HandlerWatch;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Workers;
+import io.hadron.client.internal.transaction.HandlerScope;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,24 +25,32 @@ import org.jspecify.annotations.Nullable;
 /** Runs threads that poll a consumer and pass each delivery to the handler. */
 final class HandlerSubscription implements Subscription {
     private static final long CLOSE_SECONDS = 60;
+    private static final long LONGEST_PAUSE_MS = 2_000;
     private static final Duration STEP = Duration.ofMinutes(10);
 
     private final Set<Thread> workerThreads = ConcurrentHashMap.newKeySet();
     private final GroupConsumer consumer;
     private final Handler handler;
     private final CountDownLatch running;
+    private final HandlerWatch watch;
     private final AtomicBoolean toldEnd = new AtomicBoolean();
+    private final AtomicBoolean toldFull = new AtomicBoolean();
     private volatile boolean stopping;
 
     HandlerSubscription(GroupConsumer consumer, Handler handler, int workers) {
         this.consumer = consumer;
         this.handler = handler;
         this.running = new CountDownLatch(workers);
+        this.watch =
+                new HandlerWatch(
+                        consumer.lane(), "group " + consumer.group(), workers, consumer.ended());
+        watch.start();
         ThreadFactory threads = Workers.threads("hadron-handler-" + consumer.group());
         int started = 0;
         try {
             for (; started < workers; started++) {
-                threads.newThread(this::work).start();
+                int index = started;
+                threads.newThread(() -> work(index)).start();
             }
         } catch (Throwable e) { // no memory for a thread: stop the threads that have started
             stopping = true;
@@ -52,14 +62,17 @@ final class HandlerSubscription implements Subscription {
         }
     }
 
-    private void work() {
+    private void work(int index) {
+        HandlerScope scope = HandlerScope.ofThisThread();
         workerThreads.add(Thread.currentThread());
         try {
             while (!stopping) {
                 GroupDelivery delivery = consumer.poll(STEP);
                 if (delivery != null) {
                     delivery.handlerBegins();
-                    handle(delivery);
+                    watch.handles(index, delivery);
+                    handle(delivery, scope);
+                    watch.handles(index, null);
                     delivery.handlerEnded();
                 } else {
                     // Only a handler can have interrupted this thread, and its message is settled.
@@ -79,9 +92,9 @@ final class HandlerSubscription implements Subscription {
         }
     }
 
-    private void handle(Delivery delivery) {
+    private void handle(GroupDelivery delivery, HandlerScope scope) {
         try {
-            settle(delivery, handler.handle(delivery));
+            settle(delivery, outcomeOf(delivery, scope));
         } catch (Throwable e) { // continue with the next message after any failure
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
@@ -94,6 +107,53 @@ final class HandlerSubscription implements Subscription {
                 consumer.fail(e);
             }
         }
+    }
+
+    /** Calls the handler, and again while the broker has no room for its transaction. */
+    private @Nullable Outcome outcomeOf(GroupDelivery delivery, HandlerScope scope)
+            throws Exception {
+        for (long pauseMs = 50; ; pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * pauseMs)) {
+            try {
+                Outcome outcome = call(delivery, scope);
+                if (outcome instanceof Outcome.Reject || !waitsForRoom(delivery)) {
+                    return outcome;
+                }
+            } catch (RuntimeException e) {
+                if (!waitsForRoom(delivery)) {
+                    throw e;
+                }
+            }
+            delivery.extend(Duration.ZERO);
+            Thread.sleep(pauseMs);
+            delivery.forgetFailure();
+        }
+    }
+
+    private @Nullable Outcome call(GroupDelivery delivery, HandlerScope scope) throws Exception {
+        Outcome outcome = null;
+        try {
+            outcome = handler.handle(delivery);
+            return outcome;
+        } finally {
+            scope.end(delivery, outcome == null);
+        }
+    }
+
+    private boolean waitsForRoom(GroupDelivery delivery) {
+        boolean waits =
+                !stopping
+                        && !delivery.isSettled()
+                        && delivery.lackedRoom()
+                        && !delivery.push().isStale();
+        if (waits && toldFull.compareAndSet(false, true)) {
+            consumer.lane()
+                    .notices()
+                    .tell(
+                            "handlers of group "
+                                    + consumer.group()
+                                    + " wait, because too many transactions are open. Lower maxInFlight or parallelism.");
+        }
+        return waits;
     }
 
     private void settle(Delivery delivery, @Nullable Outcome outcome) {

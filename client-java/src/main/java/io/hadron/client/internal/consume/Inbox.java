@@ -23,6 +23,8 @@ final class Inbox {
     /** Messages taken before but not yet passed to the application. They count as unsettled. */
     private final ArrayDeque<GroupDelivery> pending = new ArrayDeque<>();
 
+    private final Suspects suspects = new Suspects();
+    private boolean leaving;
     private int out;
     private int waiters;
     private @Nullable HadronException ended;
@@ -38,6 +40,8 @@ final class Inbox {
             if (ended == null) {
                 pushes.addLast(push);
                 wake(push.messages());
+            } else if (leaving) {
+                push.giveBack();
             }
         } finally {
             lock.unlock();
@@ -117,7 +121,7 @@ final class Inbox {
                 if (next == null) {
                     return;
                 }
-                if (next.attempt() > 1) { // a retry comes alone, see Taking#some
+                if (suspects.comesAlone(next)) {
                     pending.addFirst(next);
                     wake(1);
                     return;
@@ -178,5 +182,21 @@ final class Inbox {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Ends the inbox, and returns its messages and all later ones to the group. */
+    void leave(HadronException why) {
+        lock.lock();
+        try {
+            leaving = true;
+            pushes.forEach(Push::giveBack);
+            end(why);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    Suspects suspects() {
+        return suspects;
     }
 }

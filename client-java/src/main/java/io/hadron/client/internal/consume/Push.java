@@ -5,6 +5,7 @@ import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.DeliveredRange;
 import io.hadron.proto.wire.Delivery;
+import io.hadron.proto.wire.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,21 @@ final class Push {
             return take(range, codec);
         }
         return null;
+    }
+
+    /** Returns the undecoded messages to the group. Older nodes get them when the member leaves. */
+    void giveBack() {
+        if (isStale() || !session.knowsReturns()) {
+            return;
+        }
+        for (; rangeIndex < header.getRangesCount(); rangeIndex++) {
+            DeliveredRange range = header.getRanges(rangeIndex);
+            long first = Math.max(range.getFirst(), nextOffset);
+            int count = (int) (range.getFirst() + range.getCount() - first);
+            if (count > 0) {
+                session.settle(Settling.awaited(this, first, count, Verdict.RETURN));
+            }
+        }
     }
 
     private GroupDelivery take(DeliveredRange range, BatchCodec codec) {

@@ -70,8 +70,7 @@ final class Taking {
                 return found;
             }
             found.add(first);
-            // A retry comes alone, so that a bad message does not fail its neighbours again.
-            if (first.attempt() <= 1) {
+            if (!inbox.suspects().comesAlone(first)) {
                 inbox.takeMore(found, max);
             }
             List<GroupDelivery> given = permitted(found, deadlineNanos);

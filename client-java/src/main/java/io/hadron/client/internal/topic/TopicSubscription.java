@@ -5,6 +5,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.HandlerWatch;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.Workers;
@@ -54,7 +55,11 @@ final class TopicSubscription implements Subscription {
     private final ExecutorService handler;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final HandlerWatch watch;
     private volatile @Nullable Thread handling;
+
+    /** Whether buffered messages are skipped. */
+    private volatile boolean dropping;
 
     /** Event loop only. */
     private @Nullable Listening current;
@@ -81,6 +86,8 @@ final class TopicSubscription implements Subscription {
         this.receiver = receiver;
         this.onClose = onClose;
         this.handler = Executors.newSingleThreadExecutor(Workers.threads("hadron-topic"));
+        this.watch = new HandlerWatch(lane, request.getPattern(), 1, ended);
+        watch.start();
     }
 
     /** Subscribes, with retries. Runs on the event loop. */
@@ -179,7 +186,7 @@ final class TopicSubscription implements Subscription {
                                     > TimeUnit.MILLISECONDS.toNanos(push.getTimeoutMs());
             handling = Thread.currentThread();
             lost(push.getDropped());
-            for (int i = 0; i < batches.size() && !closed.get(); i++) {
+            for (int i = 0; i < batches.size() && !dropping; i++) {
                 // The handler may use this thread's reader, so all records are read first.
                 List<TopicMessage> messages = new ArrayList<>();
                 for (BatchReader reader = SingleRecords.open(batches.get(i));
@@ -187,7 +194,7 @@ final class TopicSubscription implements Subscription {
                         dropped = 0) {
                     messages.add(new ArrivedMessage(push.getTopics(i), reader.record(), dropped));
                 }
-                for (int j = 0; j < messages.size() && !expired && !closed.get(); j++) {
+                for (int j = 0; j < messages.size() && !expired && !dropping; j++) {
                     handle(messages.get(j), push.getToken());
                 }
                 handledBytes += batches.get(i).remaining();
@@ -202,6 +209,7 @@ final class TopicSubscription implements Subscription {
         private void handle(TopicMessage message, long token) {
             TopicReplyRequest.Builder header = TopicReplyRequest.newBuilder().setToken(token);
             List<ByteBuffer> payload = new ArrayList<>(token == 0 ? 0 : 1);
+            watch.handles(0, new Handled(message));
             try {
                 Event reply = receiver.receive(message);
                 if (token != 0) {
@@ -218,6 +226,7 @@ final class TopicSubscription implements Subscription {
                                 : e.getMessage();
                 header.setError(text.substring(0, Math.min(text.length(), 1_000)));
             }
+            watch.handles(0, null);
             if (token != 0) {
                 lane.loop()
                         .execute(() ->
@@ -228,6 +237,13 @@ final class TopicSubscription implements Subscription {
                                         TIMEOUT,
                                         IGNORED));
             }
+        }
+    }
+
+    private record Handled(TopicMessage message) {
+        @Override
+        public String toString() {
+            return "a message of " + message.topic();
         }
     }
 
@@ -284,7 +300,10 @@ final class TopicSubscription implements Subscription {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        if (lane.onClientThread() || Thread.currentThread().equals(handling)) {
+        // No other member has the buffer of a responder or a queue member.
+        boolean inHandler = Thread.currentThread().equals(handling);
+        dropping = inHandler || (request.getQueue().isEmpty() && !request.getResponds());
+        if (lane.onClientThread() || inHandler) {
             new Thread(this::shutDown, "hadron-topic-close").start();
         } else {
             shutDown();
@@ -303,12 +322,19 @@ final class TopicSubscription implements Subscription {
         handler.shutdown();
         try {
             if (!handler.awaitTermination(HANDLER_SECONDS, TimeUnit.SECONDS)) {
+                dropping = true;
                 handler.shutdownNow();
+                lane.notices()
+                        .tell(
+                                "the handler of "
+                                        + request.getPattern()
+                                        + " is still busy at the close; its buffered messages are lost");
             }
             Calls.await(
                     CompletableFuture.supplyAsync(this::leave, lane.loop())
                             .thenCompose(left -> left));
         } catch (InterruptedException e) {
+            dropping = true;
             Thread.currentThread().interrupt();
             lane.loop().execute(this::leave);
         } finally {

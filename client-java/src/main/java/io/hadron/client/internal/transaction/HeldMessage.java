@@ -33,9 +33,15 @@ public interface HeldMessage {
      */
     void release(@Nullable HadronException failure);
 
+    /** Notes that a transaction failed before it had the message. An ack counts as a nack. */
+    void missed(HadronException cause);
+
+    /** Notes whether the transaction had other messages, one of which may have caused its end. */
+    void shared(boolean withOthers);
+
     /** Nacks a released message, unless a running handler settles it. */
     void retry();
 
     /** Releases the message and nacks it at once, so that no handler can ack it. */
-    void giveUp();
+    void giveUp(@Nullable HadronException failure);
 }

@@ -220,7 +220,22 @@ final class OpenTransaction implements Transaction {
                 linger();
             }
         } catch (RuntimeException e) {
+            if (e instanceof HadronException known
+                    && known.code() == ErrorCode.TRANSACTION_TOO_LARGE) {
+                returnSurplus(deliveries, known);
+            }
             throw doom(e);
+        }
+    }
+
+    /** The rollback settles only the messages that found room in the transaction. */
+    private static void returnSurplus(Iterable<Delivery> deliveries, HadronException cause) {
+        for (Delivery delivery : deliveries) {
+            if (delivery instanceof HeldMessage message && message.enlist()) {
+                message.shared(true);
+                message.release(cause);
+                message.retry();
+            }
         }
     }
 
@@ -400,6 +415,25 @@ final class OpenTransaction implements Transaction {
         }
     }
 
+    /** Returns the error that has rolled the transaction back before its first ack, or null. */
+    @Nullable HadronException failureWithoutAcks() {
+        synchronized (draft) {
+            HadronException failure = refusal != null || withdrawn ? refusal : sender.failure();
+            boolean definite =
+                    failure != null && (!committing || failure.outcome() == Outcome.DEFINITE);
+            return definite && messages().isEmpty() ? failure : null;
+        }
+    }
+
+    /** Rolls back an open transaction that acks exactly these messages. */
+    void abandonIfOnly(List<HeldMessage> acked) {
+        synchronized (draft) {
+            if (!committing && messages().equals(acked)) {
+                CompletableFuture<Void> unused = rollbackAsync();
+            }
+        }
+    }
+
     boolean isRolledBack() {
         synchronized (draft) {
             HadronException failure = sender.failure();
@@ -436,7 +470,8 @@ final class OpenTransaction implements Transaction {
     }
 
     private void giveUpMessages() {
-        takeUnreleased().forEach(HeldMessage::giveUp);
+        HadronException failure = sender.failure();
+        takeUnreleased().forEach(message -> message.giveUp(failure));
     }
 
     private List<HeldMessage> takeUnreleased() {
@@ -444,7 +479,9 @@ final class OpenTransaction implements Transaction {
             List<HeldMessage> all = messages();
             int from = released;
             released = all.size();
-            return all.subList(from, released);
+            List<HeldMessage> taken = all.subList(from, released);
+            taken.forEach(message -> message.shared(all.size() > 1));
+            return taken;
         }
     }
 

@@ -103,6 +103,7 @@ public final class Transactions {
     OpenTransaction open(int timeoutMs, boolean repeated) {
         OpenTransaction transaction = new OpenTransaction(this, timeoutMs, repeated);
         transaction.linger();
+        HandlerScope.begun(transaction);
         return transaction;
     }
 
