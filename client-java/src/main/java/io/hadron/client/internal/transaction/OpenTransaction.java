@@ -181,20 +181,6 @@ final class OpenTransaction implements Transaction {
         }
     }
 
-    private void publishNotices() {
-        for (StageOutcome.Notice notice : notices) {
-            try {
-                owner.topics().publish(notice.topic(), notice.event());
-            } catch (HadronException e) {
-                owner.lane()
-                        .notices()
-                        .tell(
-                                "a topic message of a committed transaction is lost: "
-                                        + e.getMessage());
-            }
-        }
-    }
-
     /** A transaction that is rolled back still takes the messages, so that its end settles them. */
     private void enlist(Iterable<Delivery> deliveries, boolean skipsSettled) {
         try {
@@ -367,7 +353,7 @@ final class OpenTransaction implements Transaction {
             }
         }
         if (!notices.isEmpty()) {
-            sender.result().thenRun(this::publishNotices);
+            sender.result().thenRun(() -> owner.publishNotices(notices));
         }
         send(Then.COMMIT, true);
     }

@@ -4,6 +4,7 @@ import io.hadron.client.Committed;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
+import io.hadron.client.StageOutcome;
 import io.hadron.client.Topics;
 import io.hadron.client.Transaction;
 import io.hadron.client.TransactionBlock;
@@ -199,8 +200,17 @@ public final class Transactions {
         return lane;
     }
 
-    Topics topics() {
-        return topics;
+    void publishNotices(List<StageOutcome.Notice> notices) {
+        for (StageOutcome.Notice notice : notices) {
+            try {
+                topics.publish(notice.topic(), notice.event());
+            } catch (HadronException e) {
+                lane.notices()
+                        .tell(
+                                "a topic message of a committed transaction is lost: "
+                                        + e.getMessage());
+            }
+        }
     }
 
     Controllers controllers() {
