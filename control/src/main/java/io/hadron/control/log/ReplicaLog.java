@@ -17,6 +17,7 @@ import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.core.replication.ReplicationMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.RecordBatchLayout;
+import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -50,6 +51,7 @@ public final class ReplicaLog {
     private final RestlessLogs.Ticked ticked = this::tick;
     private final Deque<ReplicationInput> later = new ArrayDeque<>(0);
     private final Set<NodeId> members = new TreeSet<>();
+    private final FullDisk fullDisk = new FullDisk();
     private final Incoming incoming;
     private final LogEffects effects;
     private final CommitNews news;
@@ -159,6 +161,7 @@ public final class ReplicaLog {
         }
         members.clear();
         members.addAll(now);
+        fullDisk.established(designation.establishedTerm());
         disk.keepTail(cached || !members.isEmpty());
         RuntimeException bad = givenUp.designated(designation);
         if (bad != null) {
@@ -168,6 +171,11 @@ public final class ReplicaLog {
             step(designation);
             damage.hasOthers(members.size());
         }
+    }
+
+    /** Reports that the controller has accepted the recovery of a term. */
+    public void established(long term) {
+        fullDisk.established(term);
     }
 
     /** Reports that a node was connected or disconnected. */
@@ -183,9 +191,10 @@ public final class ReplicaLog {
         incoming.take(checked);
         try {
             if (!closed && !damage.isMuteIn(message.term()) && incoming.isComplete(from)) {
+                boolean full = cached && shard.store().health().space() == SpaceState.FULL;
                 PeerMessage taken =
-                        cached
-                                ? FullDisk.admit(message, checked, shard.store(), endOffset())
+                        full
+                                ? fullDisk.admit(message, checked, endOffset(), shard.nanoTime())
                                 : message;
                 step(new ReplicationInput.Received(from, taken));
             }

@@ -145,6 +145,8 @@ public final class ReplicaDirector implements ControllerListener {
             switch (event) {
                 case MetadataEvent.TermStarted started -> designated(state, started.groups());
                 case MetadataEvent.LearnersChanged changed -> designated(state, changed.groups());
+                case MetadataEvent.Established done ->
+                        done.groups().forEach(id -> established(state.controlGroup(id)));
                 case MetadataEvent.ReplicasLeft gone -> left(state, gone.purges());
                 case MetadataEvent.StreamChanged changed -> streamChanged(changed.stream());
                 case MetadataEvent.StreamDeleted deleted -> purge(deleted.tombstone());
@@ -165,7 +167,6 @@ public final class ReplicaDirector implements ControllerListener {
                         MetadataEvent.NamespaceCreated _,
                         MetadataEvent.NamespaceChanged _,
                         MetadataEvent.NamespaceDeleted _,
-                        MetadataEvent.Established _,
                         MetadataEvent.Purged _ -> {}
             }
         }
@@ -185,6 +186,20 @@ public final class ReplicaDirector implements ControllerListener {
                         places.put(group.id().value(), shard);
                         Told told = new Told(group, stream, shard, isNeeded(state, group));
                         shard.execute(() -> designate(told, REOPEN_TRIES));
+                    }
+                });
+    }
+
+    /** A follower cannot tell from its leader's messages that the term is established. */
+    private void established(@Nullable ControlGroup group) {
+        if (group == null || !group.isHeldBy(self) || self.equals(group.leader())) {
+            return;
+        }
+        shardOf(group.stream(), group.partition())
+                .execute(() -> {
+                    ReplicaLog log = partitions.log(group.id().value());
+                    if (log != null) {
+                        log.established(group.establishedTerm());
                     }
                 });
     }

@@ -19,7 +19,9 @@ import io.hadron.proto.batch.BatchView;
 import io.hadron.server.reads.Scrub;
 import io.hadron.server.shard.MemoryStores;
 import io.hadron.server.shard.ShardThread;
+import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
+import io.hadron.storage.StoreWrite;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
 import java.nio.ByteBuffer;
@@ -170,7 +172,64 @@ class ReplicaLogTest {
         until(() -> sent.stream().anyMatch(m -> m instanceof PeerMessage.Entries));
     }
 
+    /** The store looks at its free space when it writes. */
+    private void resize(long capacity, SpaceState expected) {
+        on(() -> {
+            disk.limitCapacity(capacity);
+            store.submit(new StoreWrite(List.of(ReplicaLog.fence(GROUP + 1, 1)), () -> {}));
+        });
+        until(() -> store.health().space() == expected);
+    }
+
+    private boolean isAcknowledged(long term, long end) {
+        return sent.contains(new PeerMessage.EntriesAck(term, term, end));
+    }
+
+    @Test
+    void aFollowerWithAFullDiskFallsBehindAndCatchesUpWhenThereIsRoom() {
+        shard.start();
+        ReplicaLog log = open(new QuietListener(), true);
+        lead(log, 1);
+        push(log, new PeerMessage.Entries(1, 1, 0, 1, 0, 3, 0, 0));
+        resize(1 << 20, SpaceState.FULL);
+        var next = new PeerMessage.Entries(1, 1, 1, 1, 3, 5, 3, 0);
+        push(log, next);
+        assertThat(log.endOffset()).isEqualTo(3);
+        assertThat(log.committedEnd()).isEqualTo(3);
+        assertThat(isAcknowledged(1, 5)).isFalse();
+
+        resize(1L << 40, SpaceState.OK);
+        push(log, next);
+        until(() -> isAcknowledged(1, 5));
+    }
+
+    @Test
+    void aFullDiskTakesTheRecordsThatANewTermWaitsFor() {
+        var older = new PeerMessage.Entries(2, 1, 1, 1, 3, 5, 3, 0);
+        var newer = new PeerMessage.Entries(2, 1, 2, 2, 3, 5, 3, 0);
+        long later = FullDisk.PATIENCE_NANOS;
+        FullDisk full = new FullDisk();
+        full.established(1);
+        assertThat(full.admit(older, batches(older), 3, 0)).isNotEqualTo(older);
+        assertThat(full.admit(older, batches(older), 3, later)).isEqualTo(older);
+        assertThat(full.admit(newer, batches(newer), 3, later)).isNotEqualTo(newer);
+        full.established(2);
+        assertThat(full.admit(older, batches(older), 3, 2 * later)).isNotEqualTo(older);
+    }
+
+    /** A complaint would make the leader send the omitted records again at once, without end. */
+    @Test
+    void aFullDiskDoesNotComplainOfTheGapThatItHasMade() {
+        var beyond = new PeerMessage.Entries(2, 1, 1, 1, 5, 5, 3, 0);
+        assertThat(new FullDisk().admit(beyond, Beside.Records.NONE, 3, 0))
+                .isEqualTo(new PeerMessage.CommitNotice(2, 3, 0));
+    }
+
     private ReplicaLog open(LogListener listener) {
+        return open(listener, false);
+    }
+
+    private ReplicaLog open(LogListener listener, boolean partition) {
         LogServices services =
                 new LogServices(
                         TestHost.of(SELF),
@@ -180,7 +239,7 @@ class ReplicaLogTest {
                         shard::execute,
                         new ArrivalRoom(1 << 20));
         return CompletableFuture.supplyAsync(
-                        () -> TestHost.open(GROUP, false, shard, services, listener), shard)
+                        () -> TestHost.open(GROUP, partition, shard, services, listener), shard)
                 .join();
     }
 
