@@ -201,6 +201,28 @@ final class Fixture {
         }
     }
 
+    /**
+     * The batches of a log that can be read, by the offset at which they were returned. Each has
+     * one record.
+     */
+    static Map<Long, ByteBuffer> readable(Store store, long group) {
+        Map<Long, ByteBuffer> found = new TreeMap<>();
+        long at = store.bounds(group).lowMark();
+        while (at < store.bounds(group).end()) {
+            ByteBuffer target = ByteBuffer.allocate(1 << 18);
+            if (!(store.read(group, at, Long.MAX_VALUE, target) instanceof ReadOutcome.Batches)) {
+                at++;
+                continue;
+            }
+            for (int from = 0; from < target.position(); ) {
+                int size = 12 + target.getInt(from + 8);
+                found.put(at++, target.slice(from, size));
+                from += size;
+            }
+        }
+        return found;
+    }
+
     /** Reads a log from its low mark; the outcomes that were not batches, in order. */
     static List<ReadOutcome> problems(Store store, long group) {
         List<ReadOutcome> problems = new ArrayList<>();

@@ -2,9 +2,11 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -56,6 +58,11 @@ class KeptFilesTest {
     @EnumSource
     void aLostSectorOfAnyFileIsHarmlessOrReported(SyncMode mode) throws Exception {
         Fixture whole = killed(mode);
+        Map<Long, ByteBuffer> written;
+        try (Store store = Fixture.store(whole.killedCopy(dir.resolve("undamaged")).reopen())) {
+            written = Fixture.readable(store, 1);
+        }
+        assertThat(written).hasSize(BATCHES);
         int images = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
@@ -66,12 +73,13 @@ class KeptFilesTest {
                 int from = seed == 0 ? 0 : 512 * random.nextInt(Math.ceilDiv(bytes.length, 512));
                 Arrays.fill(bytes, from, Math.min(bytes.length, from + 512), (byte) 0);
                 Files.write(file, bytes);
-                judge(image, "seed " + seed + ", " + file + " at " + from);
+                judge(image, written, "seed " + seed + ", " + file + " at " + from);
             }
         }
     }
 
-    private static void judge(Fixture image, String damage) throws Exception {
+    private static void judge(Fixture image, Map<Long, ByteBuffer> written, String damage)
+            throws Exception {
         Map<Path, Integer> before = contents(image);
         StoreOpening opening = image.reopen();
         if (!(opening instanceof StoreOpening.Opened opened)) {
@@ -83,6 +91,11 @@ class KeptFilesTest {
             assertThat(store.bounds(1).end())
                     .as(damage)
                     .isBetween(amnesia ? BATCHES / 2L : BATCHES, (long) BATCHES);
+            Map<Long, ByteBuffer> read = Fixture.readable(store, 1);
+            List<ReadOutcome> problems = Fixture.problems(store, 1);
+            assertThat(written.entrySet()).as(damage).containsAll(read.entrySet());
+            assertThat(problems).as(damage).allMatch(ReadOutcome.Corrupt.class::isInstance);
+            assertThat(read.size() + problems.size()).as(damage).isEqualTo(store.bounds(1).end());
         }
     }
 
