@@ -27,7 +27,7 @@ final class FirstStart {
     private static final int STORE_ID_LENGTH = 36;
     private static final String IDENTITY = "node.properties";
     private static final List<String> MADE =
-            List.of("node.properties.new", IDENTITY, "store", "metadata", "controller", "session");
+            List.of("node.properties.new", IDENTITY, "store", "metadata", "controller");
 
     private final Path data;
     private final FileChannel held;
@@ -73,6 +73,17 @@ final class FirstStart {
         }
         syncDirectory(data);
         if (again) {
+            if (!isUnfinished(data, held)) {
+                held.close();
+                throw new NodeStartException(
+                        mark
+                                + " marks an unfinished first start, but "
+                                + data
+                                + " holds other data",
+                        "Nothing was deleted. If this is the node's data, remove the file "
+                                + MARK
+                                + ". Else name another directory with node.data or --data.");
+            }
             for (String made : MADE) {
                 delete(data.resolve(made));
             }
@@ -81,18 +92,36 @@ final class FirstStart {
         return new FirstStart(data, held, storeId(held));
     }
 
-    private static UUID storeId(FileChannel mark) throws IOException {
+    /**
+     * A first start writes its id before all other files, and its session after it has removed the
+     * mark. Any other mark comes from a backup or from another program.
+     */
+    private static boolean isUnfinished(Path data, FileChannel mark) throws IOException {
+        if (Files.exists(data.resolve("session"))) {
+            return false;
+        }
+        return savedId(mark) != null || MADE.stream().map(data::resolve).noneMatch(Files::exists);
+    }
+
+    private static @Nullable UUID savedId(FileChannel mark) throws IOException {
         ByteBuffer text = ByteBuffer.allocate(STORE_ID_LENGTH);
         mark.read(text, 0);
         try {
             return UUID.fromString(new String(text.array(), StandardCharsets.US_ASCII));
         } catch (IllegalArgumentException e) {
-            // The earlier start died before it had an id.
-            UUID fresh = UUID.randomUUID();
-            mark.write(ByteBuffer.wrap(fresh.toString().getBytes(StandardCharsets.US_ASCII)), 0);
-            mark.force(true);
-            return fresh;
+            return null;
         }
+    }
+
+    private static UUID storeId(FileChannel mark) throws IOException {
+        UUID saved = savedId(mark);
+        if (saved != null) {
+            return saved;
+        }
+        UUID fresh = UUID.randomUUID();
+        mark.write(ByteBuffer.wrap(fresh.toString().getBytes(StandardCharsets.US_ASCII)), 0);
+        mark.force(true);
+        return fresh;
     }
 
     private static NodeStartException inUse(Path data) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.core.model.FeatureLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,38 @@ class NodeIdentityTest {
         NodeIdentity.mark(data, 1);
         assertThat(file()).isEqualTo("format=2\n" + rest);
         assertThat(open().cluster()).isEqualTo(made.cluster());
+    }
+
+    /** A backup that never deletes files keeps the mark of the first start. */
+    @Test
+    void anOldMarkOfAFirstStartDeletesNoData() throws Exception {
+        open().established();
+        new SessionWitness(data).next(0);
+        Files.writeString(data.resolve(FirstStart.MARK), UUID.randomUUID().toString());
+        String before = file();
+        assertThatThrownBy(this::open).hasMessageContaining("holds other data");
+        Files.delete(data.resolve(FirstStart.MARK));
+        assertThat(open().fresh()).isFalse();
+        assertThat(file()).isEqualTo(before);
+    }
+
+    @Test
+    void aForeignFileWithTheNameOfTheMarkDeletesNothing() throws Exception {
+        Path foreign = Files.createDirectory(data.resolve("store")).resolve("prices");
+        Files.writeString(foreign, "mine");
+        Files.createFile(data.resolve(FirstStart.MARK));
+        assertThatThrownBy(this::open).hasMessageContaining("holds other data");
+        assertThat(foreign).hasContent("mine");
+    }
+
+    @Test
+    void anUnfinishedFirstStartBeginsAgainAndKeepsOtherFiles() throws Exception {
+        Path made = Files.createDirectory(data.resolve("store"));
+        Path foreign = Files.writeString(data.resolve("notes"), "mine");
+        Files.writeString(data.resolve(FirstStart.MARK), UUID.randomUUID().toString());
+        open().established();
+        assertThat(made).doesNotExist();
+        assertThat(foreign).hasContent("mine");
     }
 
     @Test
