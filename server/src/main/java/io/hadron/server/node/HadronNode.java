@@ -81,6 +81,7 @@ public final class HadronNode implements AutoCloseable {
     }
 
     private void start() throws NodeStartException, InterruptedException {
+        LibraryFolder.choose(config.node().data(), config.node().create());
         checkLimits();
         openAdminPort();
         NodeIdentity identity = openDirectory();

@@ -120,7 +120,8 @@ record NodeIdentity(UUID cluster, int node, String name, @Nullable First first) 
         }
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(data)) {
             for (Path entry : entries) {
-                if (!entry.getFileName().toString().matches(LEFT_BY_SYSTEMS)) {
+                String name = entry.getFileName().toString();
+                if (!name.matches(LEFT_BY_SYSTEMS) && !name.equals(LibraryFolder.NAME)) {
                     return false;
                 }
             }

@@ -63,7 +63,7 @@ final class NativeLibrary {
         }
         Path dir = null;
         try {
-            dir = Files.createTempDirectory("hadron-rocksdb");
+            dir = Files.createTempDirectory(folder(), "hadron-rocksdb");
             NativeLibraryLoader.getInstance().loadLibrary(dir.toString());
             RocksDB.loadLibrary(); // registers the loaded library
             loaded = true;
@@ -75,6 +75,12 @@ final class NativeLibrary {
         } finally {
             deleteTree(dir);
         }
+    }
+
+    private static Path folder() {
+        return Path.of(
+                System.getProperty(
+                        RocksStore.LIBRARY_FOLDER, System.getProperty("java.io.tmpdir")));
     }
 
     /** Whether RocksDB uses the faster checksum. */
@@ -91,7 +97,7 @@ final class NativeLibrary {
             if (resource == null) {
                 return false;
             }
-            file = Files.createTempFile("hadron-crc", ".so");
+            file = Files.createTempFile(folder(), "hadron-crc", ".so");
             Files.write(file, resource.readAllBytes());
             return checkAndPublish(file);
         } catch (IOException | RuntimeException e) {

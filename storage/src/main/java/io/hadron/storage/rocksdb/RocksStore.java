@@ -28,6 +28,9 @@ import org.rocksdb.RocksDBException;
 
 /** The logs and states of a node in one RocksDB database. */
 public final class RocksStore implements Store {
+    /** System property: the directory for unpacking native libraries, if not java.io.tmpdir. */
+    public static final String LIBRARY_FOLDER = "hadron.storage.library-folder";
+
     private final OpenParts parts;
     private final Engine engine;
     private final LogTable logs;
