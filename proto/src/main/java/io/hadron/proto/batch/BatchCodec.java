@@ -51,6 +51,15 @@ public final class BatchCodec implements AutoCloseable {
         this.zstdLevel = zstdLevel;
     }
 
+    /** Returns false if the native library of zstd cannot be loaded on this machine. */
+    public static boolean hasZstd() {
+        try {
+            return Zstd.compressBound(1) > 0;
+        } catch (LinkageError e) {
+            return false;
+        }
+    }
+
     /**
      * Compresses into scratch memory, which is valid until the codec is used again. If the source
      * is a direct buffer, the result is one as well, and otherwise a heap buffer.

@@ -17,7 +17,7 @@ final class Numbering {
 
     Numbering(@Nullable ProducerIdentity identity, Compression compression) {
         this.identity = identity;
-        this.compression = compression;
+        this.compression = UsableCompression.of(compression);
     }
 
     /** Returns whether new batches can be numbered. */
