@@ -30,6 +30,14 @@ class ClusterRandomTest {
             try {
                 run(seed, bug);
             } catch (AssertionError found) {
+                // Any other failure is a fault of the model, and so is one without the bug.
+                assertThat(found.getCause())
+                        .as("seed %d", seed)
+                        .isInstanceOfAny(
+                                CommitAudit.Violation.class,
+                                InvariantViolation.class,
+                                ContradictionException.class);
+                run(seed, PlantedBug.NONE);
                 return;
             }
         }
