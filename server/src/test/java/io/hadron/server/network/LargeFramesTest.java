@@ -8,53 +8,54 @@ import io.hadron.server.config.ConfigLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * With a receive buffer that grows with the frames, large frames fall to a tenth of the rate of
- * small ones. The two are compared, because other tests share the processors.
- */
-class ThroughputTest {
+/** With a receive buffer that grows with the frames, large frames fall to a tenth of their rate. */
+class LargeFramesTest {
     private static final int LARGE = 1 << 20;
-    private static final int SMALL = 64 << 10;
     private static final int BYTES_IN_FLIGHT = 8 << 20;
-    private static final int TOTAL_BYTES = 128 << 20;
+    private static final int TOTAL_BYTES = 32 << 20;
 
     private final EchoHandler handler = new EchoHandler();
+    private final LongAccumulator largestRead = new LongAccumulator(Math::max, 0);
     private long correlation;
 
     @ParameterizedTest
     @EnumSource(Transport.class)
-    void largeFramesInFlightDoNotCollapse(Transport transport) throws Exception {
+    void largeFramesDoNotEnlargeTheReceiveBuffer(Transport transport) throws Exception {
         PooledBuffers buffers = new PooledBuffers(2);
         NetworkServer server =
                 NetworkServer.start(
                         new NetworkContext(
-                                ConfigLoader.parse("test", "listen: {port: 0}"),
+                                ConfigLoader.parse(
+                                        "test",
+                                        "{listen: {port: 0}, network: {receiveBuffer: 16KiB}}"),
                                 new NodeGreeting("c-1", "n-1", "0.1"),
                                 handler,
-                                NetworkEvents.NONE),
+                                new NetworkEvents() {
+                                    @Override
+                                    public void received(int bytes) {
+                                        largestRead.accumulate(bytes);
+                                    }
+                                }),
                         new java.net.InetSocketAddress(
                                 java.net.InetAddress.getLoopbackAddress(), 0),
                         buffers,
                         transport);
         try (WireClient client = WireClient.greeted(server.port())) {
-            echo(client, SMALL, TOTAL_BYTES / 4);
-            double small = echo(client, SMALL, TOTAL_BYTES);
-            double large = echo(client, LARGE, TOTAL_BYTES);
-            System.out.printf("%s: %.0f and %.0f MiB/s each way%n", transport, small, large);
-            assertThat(large).isGreaterThan(small / 4);
+            echo(client, LARGE, TOTAL_BYTES);
+            assertThat(largestRead.get()).isBetween(1L, 16L << 10);
         } finally {
             server.close();
         }
         assertThat(buffers.usedBytes()).isZero();
     }
 
-    private double echo(WireClient client, int frameBytes, int totalBytes) throws Exception {
+    private void echo(WireClient client, int frameBytes, int totalBytes) throws Exception {
         int count = totalBytes / frameBytes;
         Semaphore window = new Semaphore(BYTES_IN_FLIGHT / frameBytes);
-        long start = System.nanoTime();
         Thread sender =
                 Thread.ofPlatform().start(() -> send(client, new byte[frameBytes], count, window));
         for (int i = 0; i < count; i++) {
@@ -62,7 +63,6 @@ class ThroughputTest {
             window.release();
         }
         sender.join();
-        return totalBytes / 1048576.0 / ((System.nanoTime() - start) / 1e9);
     }
 
     private void send(WireClient client, byte[] payload, int count, Semaphore window) {
