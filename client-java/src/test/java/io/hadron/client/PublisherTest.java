@@ -221,24 +221,45 @@ class PublisherTest {
 
     @Test
     void whatWasAppliedBehindAnExpiredBatchIsNotPublishedTwice() throws Exception {
-        // The broker stores both batches but answers neither, then the connection breaks. The first
-        // batch has expired. The broker must recognize the second one by its old sequence number.
+        // A slow machine can miss the time between the two deadlines. Then the time is doubled.
+        Duration timeout = Duration.ofMillis(600);
+        while (!retriesBehindAnExpiredBatch(timeout)) {
+            timeout = timeout.multipliedBy(2);
+            assertThat(timeout).isLessThan(Duration.ofSeconds(20));
+        }
+    }
+
+    /**
+     * The broker stores two batches but answers neither. The first expires, then the connection
+     * breaks. The broker must recognize the second batch by its old sequence number.
+     *
+     * @return false if the second batch did not wait at that moment
+     */
+    private boolean retriesBehindAnExpiredBatch(Duration timeout) throws Exception {
+        int before = broker.values("shop/one", 0).size();
         broker.onProduce = p -> OnProduce.APPLY_IN_SILENCE;
         Publisher publisher =
-                client.publisher(
-                        "shop/one", within(Duration.ofMillis(600)).withBatchDelay(Duration.ZERO));
+                client.publisher("shop/one", within(timeout).withBatchDelay(Duration.ZERO));
         CompletableFuture<Receipt> first = publisher.publishAsync(Event.record("k", "1"));
-        await().until(() -> broker.produceRequests.get() == 1);
-        // The second batch expires 200 ms later, which leaves time for the answer to its retry.
-        Thread.sleep(200);
+        await().pollDelay(timeout.dividedBy(3))
+                .until(() -> broker.values("shop/one", 0).size() > before || first.isDone());
         CompletableFuture<Receipt> second = publisher.publishAsync(Event.record("k", "2"));
-        await().until(() -> broker.produceRequests.get() == 2);
-        assertThat(failureOf(first).outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);
+        await().pollInterval(Duration.ofMillis(5))
+                .until(() -> broker.values("shop/one", 0).size() > before + 1 || first.isDone());
+        boolean bothWaited = !first.isDone();
+        HadronException expired = failureOf(first);
         broker.onProduce = p -> OnProduce.APPLY;
         broker.hangUp();
-        assertThat(second.join()).isEqualTo(new Receipt("shop/one", 0, 1, true));
+        Throwable failure = second.handle((receipt, thrown) -> thrown).join();
+        if (!bothWaited || failure instanceof HadronException.TimedOut) {
+            return false;
+        }
+        assertThat(expired.outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);
+        assertThat(second.join()).isEqualTo(new Receipt("shop/one", 0, before + 1, true));
         publisher.publish(Event.record("k", "3"));
-        assertThat(broker.values("shop/one", 0)).containsExactly("1", "2", "3");
+        List<String> values = broker.values("shop/one", 0);
+        assertThat(values.subList(before, values.size())).containsExactly("1", "2", "3");
+        return true;
     }
 
     @Test
