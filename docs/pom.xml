@@ -41,6 +41,31 @@
       <artifactId>hadron-harness</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The walls read the classes of all modules, so a parallel build must make these first. -->
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-testkit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

@@ -37,7 +37,10 @@ class WallsTest {
                     "cli",
                     "simulation",
                     "bench",
-                    "harness"
+                    "harness",
+                    "testkit",
+                    "spring",
+                    "outbox"
                 }) {
             assertThat(PRODUCTION.containPackage("io.hadron." + root))
                     .as("classes of io.hadron.%s on the class path", root)
