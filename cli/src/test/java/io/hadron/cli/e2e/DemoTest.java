@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the demo on a small file. It kills a node in the middle, and no record may be lost. */
 @Tag("e2e")
+@Tag("slow")
 class DemoTest {
     @TempDir private Path folder;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.cli.CliRun;
 import io.hadron.cli.demo.DemoNode;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Each start of a node writes an internal entry to every partition. It takes an offset but is not a
  * record.
  */
+@Tag("slow")
 class RestartedNodeTest {
     private static final int STARTS = 3;
 

@@ -147,6 +147,7 @@ class ThreeNodesTest {
 
     @Test
     @Order(3)
+    @Tag("slow")
     void aDrainedNodeLeadsNothingAndClientsDoNotNotice() {
         try (HadronClient client = HadronClient.connect(cluster.url());
                 Publisher publisher = client.publisher("orders")) {
@@ -208,6 +209,7 @@ class ThreeNodesTest {
 
     @Test
     @Order(6)
+    @Tag("slow")
     void allOfItStartsAgain() throws IOException, InterruptedException {
         json("node", "set", "2", "--zone", "b", "--rack", "r7");
         cluster.stop();
@@ -225,6 +227,7 @@ class ThreeNodesTest {
      */
     @Test
     @Order(7)
+    @Tag("slow")
     void allThatLostTheirMajorityIsRecoveredTogether() {
         String stream =
                 """

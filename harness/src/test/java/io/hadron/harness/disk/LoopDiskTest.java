@@ -14,10 +14,12 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a simulated power failure, the disk contains exactly the synced data. */
+@Tag("slow")
 class LoopDiskTest {
     private static final long BYTES = 64L << 20;
     private static final int RECORD = 4096;

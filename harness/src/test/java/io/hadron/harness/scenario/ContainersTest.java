@@ -7,10 +7,12 @@ import io.hadron.harness.cluster.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes in containers. Needs a container engine and an image. */
+@Tag("slow")
 class ContainersTest {
     private static final String IMAGE = System.getProperty("hadron.image", "hadron:latest");
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * scenarios. Change the number of rounds and nodes with {@code -Dhadron.harness.rounds=N
  * -Dhadron.harness.nodes=N}.
  */
+@Tag("slow")
 class ShortSetTest {
     private static final int ROUNDS = Integer.getInteger("hadron.harness.rounds", 2);
     private static final int NODES = Integer.getInteger("hadron.harness.nodes", 3);

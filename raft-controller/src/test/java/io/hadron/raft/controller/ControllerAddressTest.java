@@ -9,12 +9,14 @@ import io.hadron.raft.ControllerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members whose addresses change: the connections of all others follow them. */
 @Timeout(120)
+@Tag("slow")
 class ControllerAddressTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -35,12 +35,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What goes wrong on nodes and between them, and Ratis alone would not bear. */
 @Timeout(60)
+@Tag("slow")
 class ControllerFaultTest {
     @TempDir Path dir;
 

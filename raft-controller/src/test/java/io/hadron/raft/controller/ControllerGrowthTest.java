@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes join and become voters while the machine has no time for them. */
 @Timeout(300)
+@Tag("slow")
 class ControllerGrowthTest {
     private static final int ROUNDS = Integer.getInteger("hadron.rounds", 1);
     private static final int BURNERS = 3 * Runtime.getRuntime().availableProcessors();

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that are so far behind that the log they lack is gone. */
 @Timeout(60)
+@Tag("slow")
 class ControllerLagTest {
     private static final Timing SHORT_LOG =
             new Timing(Duration.ofMillis(300), Duration.ofSeconds(10), 10, 5);

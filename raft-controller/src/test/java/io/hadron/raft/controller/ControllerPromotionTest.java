@@ -12,6 +12,7 @@ import io.hadron.raft.ClusterController;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader falters while a listener is being made a voter, or a voter a listener. */
 @Timeout(120)
+@Tag("slow")
 class ControllerPromotionTest {
     @TempDir Path dir;
 

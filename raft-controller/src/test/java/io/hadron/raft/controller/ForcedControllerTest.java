@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +128,7 @@ class ForcedControllerTest {
     }
 
     @Test
+    @Tag("slow")
     void whoKnowsMostTakesOverAndTheOthersFollow() throws Exception {
         try (ControllerCluster cluster = cluster(5, 0)) {
             cluster.stop(4);
@@ -154,6 +156,7 @@ class ForcedControllerTest {
     }
 
     @Test
+    @Tag("slow")
     void whoHasNeverVotedCanTakeOver() throws Exception {
         try (ControllerCluster cluster = cluster(3, 1)) {
             List.of(1, 2, 3, 4).forEach(cluster::stop);
@@ -164,6 +167,7 @@ class ForcedControllerTest {
 
     /** It was away, and may come back, but what it knows is not part of the cluster any more. */
     @Test
+    @Tag("slow")
     void aMemberThatKnowsMoreThanTheSurvivorEnds() throws Exception {
         try (ControllerCluster cluster = cluster(3, 1)) {
             cluster.stop(2);
@@ -182,6 +186,7 @@ class ForcedControllerTest {
     }
 
     @Test
+    @Tag("slow")
     void aMajorityThatAnswersIsLeftAlone() throws Exception {
         try (ControllerCluster cluster = cluster(3, 0)) {
             cluster.stop(2);
@@ -209,6 +214,7 @@ class ForcedControllerTest {
     }
 
     @Test
+    @Tag("slow")
     void whatWasBrokenOffMustBeRepeated() throws Exception {
         try (ControllerCluster cluster = cluster(3, 0)) {
             List.of(1, 2, 3).forEach(cluster::stop);

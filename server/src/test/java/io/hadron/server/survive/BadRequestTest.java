@@ -21,9 +21,11 @@ import io.hadron.server.network.WireClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What senseless requests, other protocols and configurations with typos get. */
+@Tag("slow")
 class BadRequestTest extends BadInputNode {
     private static final int USAGE = 2;
 

@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * they are.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class DamagedStoreTest {
     private static final int RECORDS = 120;
     private static final int CANNOT_START = 1;

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Messages that nobody can handle, while nodes and consumers die: each has exactly one copy in the
  * end.
  */
+@Tag("slow")
 class DeadLetterCrashTest {
     private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 3);
     private static final int MAX_DELIVERIES = 8;

@@ -26,10 +26,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node on a real file system that runs full: refused in time, and back by itself. */
+@Tag("slow")
 class DiskFullTest {
     private static final int MIB = 1 << 20;
 

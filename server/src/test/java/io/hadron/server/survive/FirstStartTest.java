@@ -8,12 +8,14 @@ import io.hadron.client.HadronClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that is killed in the middle of its first start is no ruin: the next start makes it. */
+@Tag("slow")
 class FirstStartTest {
     @TempDir private Path dir;
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A disk whose fsync fails for the controller: the node must not live on, and nothing is
  * acknowledged after it. The same for the data, under load, is a scenario of the harness.
  */
+@Tag("slow")
 class FsyncErrorTest {
     private static final int CONTROLLER_FAILED = 71;
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a consumer group remembers when its node is killed, and what it takes from consumers that
  * fall silent.
  */
+@Tag("slow")
 class GroupRestartTest {
     private static final int SCATTERED = Integer.getInteger("hadron.scattered", 100_000);
     private static final long MEMORY_BOUND = 1L << 30;

@@ -7,12 +7,14 @@ import io.hadron.client.HadronClient;
 import io.hadron.server.node.Halt;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that seem to live: they send signs of life, and their shards do nothing. */
 @Timeout(240)
+@Tag("slow")
 class HangTest {
     private static final int PARTITIONS = 3;
     private static final int PATIENT = 2;

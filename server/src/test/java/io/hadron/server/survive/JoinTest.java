@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How nodes become members, and who does not. */
 @Timeout(180)
+@Tag("slow")
 class JoinTest {
     private static final UUID STRANGE = new UUID(7, 7);
 

@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with default settings keeps the maxRecordSize that a stream's document names. */
+@Tag("slow")
 class LargeRecordTest {
     private static final int SIZE = 90_000_000;
     private static final Duration LONG = Duration.ofMinutes(2);

@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes of three are lost for ever, and with them the majority of everything. */
 @Timeout(240)
+@Tag("slow")
 class LastNodeTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 300;

@@ -13,12 +13,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the last of three nodes says of itself and of the cluster. */
 @Timeout(300)
+@Tag("slow")
 class LeftAloneTest {
     private static final int UNAVAILABLE = 503;
 

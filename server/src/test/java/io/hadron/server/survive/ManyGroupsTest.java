@@ -8,12 +8,14 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each consumer group needs heap on every partition of its stream. */
 @Timeout(300)
+@Tag("slow")
 class ManyGroupsTest {
     @TempDir private Path data;
 

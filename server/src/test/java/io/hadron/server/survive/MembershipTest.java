@@ -13,12 +13,14 @@ import io.hadron.client.admin.ObjectRef;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that come and go, and streams whose replicas change, while clients write. */
 @Timeout(240)
+@Tag("slow")
 class MembershipTest {
     private static final int PARTITIONS = 4;
 

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node tells a client that watches a stream, without being asked again. */
 @Timeout(60)
+@Tag("slow")
 class MetadataWatchTest {
     private static final String STREAM =
             "kind: Stream\nmetadata: {name: %s}\nspec: {partitions: %d}";

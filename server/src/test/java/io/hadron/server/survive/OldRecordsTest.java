@@ -13,12 +13,14 @@ import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.ProduceResponse;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that do not look at timestamps themselves lose nothing without a word. */
 @Timeout(120)
+@Tag("slow")
 class OldRecordsTest {
     private static final long SECONDS = 1_766_419_200L;
 

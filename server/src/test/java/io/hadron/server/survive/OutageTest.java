@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.client.HadronClient;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes, of which some stand still, are killed or stop, while a client writes. */
 @Timeout(240)
+@Tag("slow")
 class OutageTest {
     private static final int PARTITIONS = 6;
 

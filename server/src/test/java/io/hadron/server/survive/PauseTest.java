@@ -6,12 +6,14 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes stand still for long: Ctrl-Z, a paused container, a snapshot of the machine. */
 @Timeout(400)
+@Tag("slow")
 class PauseTest {
     /** Longer than {@code shards.hangTimeout}, and than any patience inside of a node. */
     private static final long PAUSE_SECONDS = 35;

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client reports the messages of a polled batch as ranges. */
+@Tag("slow")
 class PolledBatchTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

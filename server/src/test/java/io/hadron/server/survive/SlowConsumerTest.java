@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Those who take and never finish, and those who do not even read: the node's memory is bounded,
  * and the others go on.
  */
+@Tag("slow")
 class SlowConsumerTest {
     private static final int MIB = 1 << 20;
     private static final int RECORDS = Integer.getInteger("hadron.slow.records", 3_000);

@@ -7,12 +7,14 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that are told to stop while they start. */
 @Timeout(300)
+@Tag("slow")
 class StartStopTest {
     @TempDir private Path folder;
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A stream with very many partitions on one node. {@code -Dhadron.figures=true} prints what it
  * took.
  */
+@Tag("slow")
 class ThousandPartitionsTest {
     private static final int PARTITIONS = Integer.getInteger("hadron.partitions", 1_000);
     private static final int FEW = 4;

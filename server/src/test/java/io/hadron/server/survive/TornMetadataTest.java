@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that was killed, and on whose disk half an entry of its metadata was left. */
 @Timeout(300)
+@Tag("slow")
 class TornMetadataTest {
     private static final int PAGE = 4096;
     private static final int HEADER_BYTES = 8;

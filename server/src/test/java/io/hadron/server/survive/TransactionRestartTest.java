@@ -14,11 +14,13 @@ import io.hadron.client.admin.ObjectRef;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 class TransactionRestartTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 

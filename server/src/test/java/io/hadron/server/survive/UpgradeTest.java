@@ -23,12 +23,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that older builds began, until its feature level is raised and after. */
 @Timeout(400)
+@Tag("slow")
 class UpgradeTest {
     @TempDir Path folder;
 

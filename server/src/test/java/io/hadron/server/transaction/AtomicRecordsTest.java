@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AtomicRecordsTest extends SharedNode {
@@ -162,6 +163,7 @@ class AtomicRecordsTest extends SharedNode {
     }
 
     @Test
+    @Tag("slow")
     void aChannelHasALimitOnOpenTransactions() {
         List<Transaction> open =
                 Stream.generate(client::begin).limit(TransactionLimits.OPEN_PER_CHANNEL).toList();

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A store that is killed while it gives the room of trimmed batches back: while it writes anew what
  * little is wanted of old files, and deletes these.
  */
+@Tag("slow")
 class KilledReclaimTest {
     private static final int ROUNDS = 4;
 
