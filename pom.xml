@@ -602,6 +602,31 @@
 
   <profiles>
     <profile>
+      <!-- The quick lane, ./hadron test: no test with the tag "slow", fewer seeds and rounds, no Javadoc. -->
+      <id>quick</id>
+      <properties>
+        <excludedGroups>slow</excludedGroups>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <maven.source.skip>true</maven.source.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <hadron.simulation.seeds>300</hadron.simulation.seeds>
+                <hadron.replication.seeds>500</hadron.replication.seeds>
+                <hadron.consumer.seeds>200</hadron.consumer.seeds>
+                <hadron.kill.rounds>1</hadron.kill.rounds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The container image, without a container engine: image/target/hadron-image.tar. -->
       <id>image</id>
       <modules>

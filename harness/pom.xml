@@ -14,6 +14,18 @@
 
   <dependencies>
     <dependency>
+      <!-- Only for the order of a parallel build: scenarios with time limits must not run beside other clusters. -->
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-cli</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.hadron</groupId>
       <artifactId>hadron-client-java</artifactId>
     </dependency>

@@ -54,7 +54,9 @@ public final class LauncherCommands {
             description = "Test a rolling upgrade from a released version under load, and back.")
     public static final class Compat extends Elsewhere {}
 
-    @Command(name = "test", description = "Build and run the whole test suite.")
+    @Command(
+            name = "test",
+            description = "Build and run the quick tests; with --all the slow ones too.")
     public static final class Test extends Elsewhere {}
 
     @Command(
