@@ -2,21 +2,15 @@ package io.hadron.outbox;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes the rows of a table until its thread is interrupted. It keeps no state: a row stays in
@@ -28,22 +22,26 @@ import java.util.function.Consumer;
 public final class Connector {
     private static final int STANDBY_MS = 250;
     private static final int RETRY_MS = 500;
-    private static final int KEEP_ALIVE_MS = 1_000;
-    private static final long SLOW_SECONDS = 2;
+    private static final int MAX_IDLE_MS = 1_000;
+    private static final long REVIEW_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The most refused rows that are passed over in a table without a column for errors. */
-    private static final int MAX_UNMARKED = 1_000;
+    /** A migration may take a table, a column or a stream away for this long. */
+    private static final Duration GRACE = Duration.ofSeconds(30);
+
+    private static final Duration FINISH_WITHIN = Duration.ofSeconds(4);
+    private static final Duration LEAVE_WITHIN = Duration.ofSeconds(1);
 
     private final OutboxConfig config;
     private final HadronClient client;
-    private final String namespace;
-    private final Consumer<String> say;
+    private final Notices notices;
     private final OutboxMetrics metrics;
-    private final Set<Object> unmarked = new HashSet<>();
-    private final ScheduledThreadPoolExecutor watch =
-            new ScheduledThreadPoolExecutor(
-                    1, Thread.ofPlatform().daemon().name("outbox-watch").factory());
+    private final Targets targets;
+    private final Relay relay;
+    private volatile boolean stopping;
+    private volatile boolean publishing;
+    private boolean hasWorked;
+    private @Nullable Long refusedSinceNanos;
     private String lastTrouble = "";
     private long lastTroubleNanos;
 
@@ -57,59 +55,106 @@ public final class Connector {
             OutboxConfig config, HadronClient client, String namespace, Consumer<String> say) {
         this.config = config;
         this.client = client;
-        this.namespace = namespace;
-        this.say = say;
+        this.notices = new Notices(config.database(), say);
         this.metrics = new OutboxMetrics(config);
-        watch.setRemoveOnCancelPolicy(true);
+        this.targets = new Targets(client, namespace);
+        this.relay = new Relay(config, client, targets, notices, metrics);
     }
 
     /**
-     * Runs until the thread is interrupted. It waits for a database or a broker that is away.
+     * Runs until the thread is interrupted, and then finishes the batch that is on its way. It
+     * waits for a database or a broker that is away.
      *
      * @throws OutboxException if the settings do not fit the database or the broker
      */
     public void run() {
-        try (metrics;
-                Targets targets = new Targets(client, namespace)) {
-            metrics.listen(say);
-            while (!Thread.currentThread().isInterrupted()) {
-                session(targets);
+        try (notices;
+                metrics;
+                targets) {
+            metrics.listen(notices::say);
+            FutureTask<Boolean> sessions = new FutureTask<>(this::sessions);
+            // An interrupt ends a virtual thread's wait on a socket, which a driver's call is.
+            Thread worker = Thread.ofVirtual().name("outbox").start(sessions);
+            try {
+                sessions.get();
+            } catch (InterruptedException e) {
+                stop(worker);
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException failure
+                        ? failure
+                        : new IllegalStateException(e.getCause());
             }
-            Thread.interrupted();
-        } finally {
-            watch.shutdownNow();
         }
     }
 
-    private void session(Targets targets) {
-        try (Connection connection = watched(config.database()::connect)) {
-            OutTable table = new OutTable(connection, config);
-            check(targets, table);
-            table.begin();
-            standBy(table);
-            work(table, targets);
-        } catch (SQLException e) {
-            if (Database.isPermanent(e)) {
-                throw config.database().refusal(e);
+    private void stop(Thread worker) {
+        stopping = true;
+        try {
+            if (publishing && !worker.join(FINISH_WITHIN)) {
+                notices.say("The last batch is not finished; its rows stay for the next start");
             }
-            trouble(config.database().describe(e));
-        } catch (HadronException e) {
-            if (!Thread.currentThread().isInterrupted()) {
+            worker.interrupt();
+            worker.join(LEAVE_WITHIN);
+        } catch (InterruptedException e) {
+            worker.interrupt();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean sessions() throws InterruptedException {
+        while (!stopping) {
+            try (Session session = Session.open(config, notices)) {
+                work(session);
+            } catch (Changed e) {
+                notices.say(e.getMessage() + "; checking it again");
+                targets.reset();
+            } catch (OutboxException e) {
+                refused(e);
+            } catch (SQLException e) {
+                if (SqlFailure.of(e).isPermanent()) {
+                    refused(config.database().refusal(e));
+                } else {
+                    trouble(config.database().describe(e));
+                }
+            } catch (HadronException e) {
                 trouble(e.fault().message());
                 targets.reset();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        }
+        return true;
+    }
+
+    private void work(Session session) throws SQLException, InterruptedException {
+        OutTable table = new OutTable(session, config, notices);
+        checkStream(table);
+        boolean shared = session.isShared();
+        session.tune(shared);
+        table.checkPrivileges();
+        table.notes().forEach(notices::once);
+        if (shared) {
+            notices.once(
+                    "A pooler shares the sessions of "
+                            + config.database()
+                            + ", so the connector polls, and takes no lock: other instances work, too");
+        } else {
+            standBy(session, table);
+        }
+        relay.reset();
+        metrics.working(true);
+        try {
+            announce(table);
+            relayRows(session, table);
         } finally {
             metrics.working(false);
         }
     }
 
-    private void check(Targets targets, OutTable table) {
+    private void checkStream(OutTable table) {
+        targets.verify();
         if (config.stream() == null) {
             return;
         }
-        String[] name = targets.of(config.stream()).stream().split("/", 2);
+        String[] name = targets.of(config.stream()).publisher().stream().split("/", 2);
         boolean integers =
                 client.admin().get("Stream", name[0], name[1]).stream()
                         .anyMatch(stream -> stream.yaml().contains("\n    ids: integer\n"));
@@ -123,100 +168,88 @@ public final class Connector {
         }
     }
 
-    private void standBy(OutTable table) throws SQLException, InterruptedException {
-        if (!table.tryLock()) {
-            say.accept("Standing by: another connector works on " + config.table());
-            do {
-                Thread.sleep(STANDBY_MS);
-            } while (!table.tryLock());
+    private void standBy(Session session, OutTable table)
+            throws SQLException, InterruptedException {
+        if (session.tryLock()) {
+            return;
         }
-        lastTrouble = "";
-        metrics.working(true);
-        say.accept(
+        notices.say("Standing by: another connector works on " + config.table());
+        do {
+            succeeded();
+            metrics.serve(table);
+            Thread.sleep(STANDBY_MS);
+        } while (!session.tryLock());
+    }
+
+    private void announce(OutTable table) {
+        notices.say(
                 "Publishing the rows of "
                         + config.table()
                         + " to "
                         + Objects.requireNonNullElse(config.stream(), "the streams that they name")
-                        + " (Ctrl-C ends)");
+                        + " (Ctrl-C ends); columns: "
+                        + table.columns().summary());
     }
 
-    private void work(OutTable table, Targets targets) throws SQLException, InterruptedException {
-        while (!Thread.currentThread().isInterrupted()) {
-            List<Row> rows = watched(() -> table.next(config.batch(), unmarked));
-            if (rows.isEmpty()) {
-                table.awaitRows(
-                        (int)
-                                Math.min(
-                                        config.poll().toMillis(),
-                                        TimeUnit.SECONDS.toMillis(Dialect.SILENCE_SECONDS / 4)));
+    private void relayRows(Session session, OutTable table)
+            throws SQLException, InterruptedException {
+        long reviewedNanos = System.nanoTime() - REVIEW_NANOS;
+        while (!stopping) {
+            metrics.serve(table);
+            List<Row> rows = relay.read(table);
+            if (!rows.isEmpty()) {
+                publish(rows, session, table);
                 continue;
             }
-            Round round = new Round();
-            await(round.send(rows, targets, config.stream()), table);
-            round.sort(client);
-            watched(() -> settle(round, table));
-            metrics.count(round);
-            table.dropNotifications();
+            succeeded();
+            if (System.nanoTime() - reviewedNanos >= REVIEW_NANOS) {
+                table.review();
+                reviewedNanos = System.nanoTime();
+            }
+            session.awaitRows((int) Math.min(config.poll().toMillis(), MAX_IDLE_MS));
         }
     }
 
-    private static void await(CompletableFuture<Void> sent, OutTable table)
+    private void publish(List<Row> rows, Session session, OutTable table)
             throws SQLException, InterruptedException {
-        while (true) {
-            try {
-                sent.get(KEEP_ALIVE_MS, TimeUnit.MILLISECONDS);
-                return;
-            } catch (TimeoutException e) {
-                table.keepAlive();
-            } catch (ExecutionException e) {
-                return; // each row has its own result
-            }
-        }
-    }
-
-    private Round settle(Round round, OutTable table) throws SQLException {
-        table.finish(round.confirmed());
-        for (Map.Entry<Row, String> refusal : round.refused().entrySet()) {
-            Row row = refusal.getKey();
-            say.accept("Row " + row.idText() + " is refused: " + refusal.getValue());
-            if (table.columns().has(Part.ERROR)) {
-                table.refuse(row, refusal.getValue());
-            } else if (unmarked.add(row.id()) && unmarked.size() > MAX_UNMARKED) {
-                throw new OutboxException(
-                        "more than "
-                                + MAX_UNMARKED
-                                + " rows are refused, and the table has no column for the reason",
-                        "ALTER TABLE " + config.table() + " ADD error text");
-            }
-        }
-        return round;
-    }
-
-    @FunctionalInterface
-    private interface DatabaseCall<T> {
-        T run() throws SQLException;
-    }
-
-    /** Tells the operator if the database takes long. */
-    private <T> T watched(DatabaseCall<T> call) throws SQLException {
-        Future<?> notice =
-                watch.schedule(
-                        () -> say.accept("Waiting for " + config.database()),
-                        SLOW_SECONDS,
-                        TimeUnit.SECONDS);
+        // Set before stopping is read: a stop either sees this batch, or prevents it.
+        publishing = true;
         try {
-            return call.run();
+            if (!stopping) {
+                relay.publish(rows, table, session);
+                succeeded();
+            }
         } finally {
-            notice.cancel(false);
+            publishing = false;
         }
     }
 
-    private void trouble(String text) {
+    private void succeeded() {
+        hasWorked = true;
+        refusedSinceNanos = null;
+        lastTrouble = "";
+    }
+
+    /** Ends the connector, unless the problem is new and may be a step of a migration. */
+    private void refused(OutboxException problem) throws InterruptedException {
+        long now = System.nanoTime();
+        long since = Objects.requireNonNullElse(refusedSinceNanos, now);
+        if (!hasWorked || problem.isFinal() || now - since > GRACE.toNanos()) {
+            throw problem;
+        }
+        refusedSinceNanos = since;
+        trouble(String.valueOf(problem.getMessage()));
+    }
+
+    private void trouble(String text) throws InterruptedException {
+        if (stopping) {
+            return;
+        }
         if (!text.equals(lastTrouble) || System.nanoTime() - lastTroubleNanos > REPEAT_NANOS) {
-            say.accept(text + "; trying again");
+            notices.say(text + "; trying again");
             lastTrouble = text;
             lastTroubleNanos = System.nanoTime();
         }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+        Thread.sleep(RETRY_MS);
     }
 }

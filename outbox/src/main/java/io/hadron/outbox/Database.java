@@ -6,22 +6,18 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 
 /** The way to the database. */
 final class Database {
     private static final int CONNECT_SECONDS = 5;
     private static final int ANSWER_MS = 60_000;
-
-    /**
-     * The classes of SQL states that a retry does not mend: login, unknown database or schema,
-     * missing table or privilege, unfit column.
-     */
-    private static final Set<String> PERMANENT = Set.of("28", "3D", "3F", "42", "22", "0A");
+    private static final int MYSQL_NEEDS_TLS = 3159;
+    private static final String NEEDS_KEY = "RSA public key";
 
     private final Dialect dialect;
     private final String url;
     private final Properties login = new Properties();
+    private volatile boolean needsTls;
 
     private Database(Dialect dialect, String url) {
         this.dialect = dialect;
@@ -33,7 +29,9 @@ final class Database {
         String url =
                 fields.requiredText("url")
                         .orElse("jdbc:postgresql:")
-                        .replaceFirst("^jdbc:mysql:", "jdbc:mariadb:");
+                        .replaceFirst("^jdbc:mysql:", "jdbc:mariadb:")
+                        // This default of MySQL's own driver is unknown to MariaDB's.
+                        .replaceFirst("(?i)(?<=[?&])sslMode=PREFERRED(&|$)", "");
         if (!url.matches("jdbc:(postgresql|mariadb):.*")) {
             fields.problem("url", "must begin with jdbc:postgresql:, jdbc:mariadb: or jdbc:mysql:");
         }
@@ -59,26 +57,11 @@ final class Database {
         return dialect;
     }
 
+    /** Opens a connection. It changes nothing in the session, which a pooler may share. */
     Connection connect() throws SQLException {
-        // The caller reports failures; the driver would log them a second time.
-        System.setProperty("mariadb.logging.disable", "true");
-        DriverManager.setLoginTimeout(CONNECT_SECONDS);
-        Connection connection;
-        try {
-            connection = DriverManager.getDriver(url).connect(url, login);
-        } catch (SQLException e) {
-            if (e.getMessage() != null
-                    && (e.getMessage().contains(url)
-                            || e.getMessage().startsWith("No suitable driver"))) {
-                throw new OutboxException(
-                        "database.url is malformed",
-                        "for instance jdbc:postgresql://localhost:5432/shop");
-            }
-            throw e;
-        }
+        Connection connection = login();
         try {
             connection.setNetworkTimeout(Runnable::run, ANSWER_MS);
-            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
             return connection;
         } catch (SQLException e) {
             connection.close();
@@ -86,22 +69,86 @@ final class Database {
         }
     }
 
-    static boolean isPermanent(SQLException failure) {
-        String state = failure.getSQLState();
-        return state != null && state.length() >= 2 && PERMANENT.contains(state.substring(0, 2));
+    /** MySQL takes a password only over TLS. Like its own driver, we accept any certificate. */
+    private Connection login() throws SQLException {
+        try {
+            return open(needsTls);
+        } catch (SQLException e) {
+            boolean asksForTls =
+                    e.getErrorCode() == MYSQL_NEEDS_TLS || SqlFailure.text(e).contains(NEEDS_KEY);
+            if (!asksForTls || needsTls || url.matches("(?i).*[?&](sslMode|useSsl)=.*")) {
+                throw e;
+            }
+            try {
+                Connection connection = open(true);
+                needsTls = true;
+                return connection;
+            } catch (SQLException second) {
+                throw SqlFailure.text(second).contains("ssl not enabled") ? e : second;
+            }
+        }
     }
 
-    /** Returns the failure for an operator. */
+    private Connection open(boolean tls) throws SQLException {
+        // The caller reports failures; the driver would log them a second time.
+        System.setProperty("mariadb.logging.disable", "true");
+        try {
+            return DriverManager.getDriver(url).connect(url, options(tls));
+        } catch (SQLException e) {
+            String text = String.valueOf(e.getMessage());
+            if (text.contains(url)
+                    || text.startsWith("No suitable driver")
+                    || text.startsWith("error parsing url")) {
+                throw new OutboxException(
+                        "database.url is malformed",
+                        "for instance jdbc:postgresql://localhost:5432/shop");
+            }
+            throw e;
+        }
+    }
+
+    /** The options of the URL override these. */
+    private Properties options(boolean tls) {
+        Properties options = new Properties();
+        options.putAll(login);
+        if (dialect == Dialect.POSTGRES) {
+            options.put("connectTimeout", Integer.toString(CONNECT_SECONDS));
+            options.put("socketTimeout", Integer.toString(CONNECT_SECONDS));
+            // Named statements would stay behind in a shared session.
+            options.put("prepareThreshold", "0");
+        } else {
+            options.put("connectTimeout", Integer.toString(CONNECT_SECONDS * 1_000));
+            options.put("allowLocalInfile", "false");
+            if (tls) {
+                options.put("sslMode", "trust");
+            }
+        }
+        return options;
+    }
+
+    /** Returns a permanent failure for an operator. */
     OutboxException refusal(SQLException failure) {
-        return new OutboxException(
-                describe(failure),
-                "check the settings and the user's privileges; hadron outbox sql prints a suitable table");
+        String advice;
+        if (SqlFailure.text(failure).contains(NEEDS_KEY)) {
+            advice =
+                    "MySQL takes a password only over TLS or with its key: put sslMode=trust or"
+                            + " allowPublicKeyRetrieval=true into database.url";
+        } else if (SqlFailure.of(failure) == SqlFailure.LOGIN) {
+            advice = "check database.url, the user and the password, and that the user may log in";
+        } else if ("42P01".equals(failure.getSQLState())) {
+            advice =
+                    "check the setting table; a name with capitals needs both kinds of quotes:"
+                            + " table: '\"Outbox\"'; hadron outbox sql prints a suitable table";
+        } else {
+            advice =
+                    "check the settings and the user's privileges; hadron outbox sql prints a"
+                            + " suitable table";
+        }
+        return new OutboxException(describe(failure), advice);
     }
 
     String describe(SQLException failure) {
-        SQLException first =
-                failure.getNextException() == null ? failure : failure.getNextException();
-        return this + ": " + String.valueOf(first.getMessage()).lines().findFirst().orElse("");
+        return this + ": " + SqlFailure.text(failure);
     }
 
     /** The address without its options, which may hold a password. */

@@ -4,50 +4,52 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
-/** The SQL that differs between the databases. */
+/** The SQL that differs between the databases. MySQL has the dialect of MariaDB. */
 public enum Dialect {
     POSTGRES,
     MARIADB;
 
-    /**
-     * The database ends the session of a connector that is silent for this long, and so frees its
-     * lock.
-     */
-    static final int SILENCE_SECONDS = 20;
-
-    /** The first key of the advisory lock in PostgreSQL; the second is the id of the table. */
-    private static final int LOCK_CLASS = 0x48616472;
-
     /** Returns a script that creates the table, with an example transaction in comments. */
     public String script(String table) {
-        String name = name().toLowerCase(Locale.ROOT) + ".sql";
+        return script(table, false);
+    }
+
+    /**
+     * As {@link #script(String)}.
+     *
+     * @param trigger adds a trigger that wakes the connector; only PostgreSQL has one
+     * @throws IllegalArgumentException if the text is no name of a table
+     */
+    public String script(String table, boolean trigger) {
+        TableName name = new TableName(table);
+        return resource(name().toLowerCase(Locale.ROOT) + ".sql")
+                .replace("${trigger}\n", trigger ? "\n" + resource("trigger.sql") + "\n" : "\n")
+                .replace("${index}", name.object("_waiting"))
+                .replace("${notify}", name.object("_notify"))
+                .replace("${channel}", name.channel())
+                .replace("${function}", name.inSchema(this, name.object("_notify")))
+                .replace("${table}", name.sql(this));
+    }
+
+    private static String resource(String name) {
         try (InputStream in = Objects.requireNonNull(Dialect.class.getResourceAsStream(name))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace("${table}", OutboxConfig.tableName(table))
-                    .replace("${name}", channel(table));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /**
-     * The table's name as a plain word, for the channel of notifications and for names of indexes
-     * and locks.
-     */
-    static String channel(String table) {
-        return table.toLowerCase(Locale.ROOT).replaceAll("[\"`]", "").replaceAll("[^a-z0-9_]", "_");
-    }
-
-    String quoted(String column) {
+    String quoted(String identifier) {
         String mark = this == POSTGRES ? "\"" : "`";
-        return mark + column.replace(mark, mark + mark) + mark;
+        return mark + identifier.replace(mark, mark + mark) + mark;
     }
 
+    /** A time without a zone is read in the zone of the session. */
     String epochSeconds(String time) {
         return switch (this) {
             case POSTGRES -> "extract(epoch FROM CAST(" + time + " AS timestamptz))";
@@ -55,69 +57,30 @@ public enum Dialect {
         };
     }
 
-    /**
-     * A query that takes the lock of the table for this session if it is free, and tells whether it
-     * did.
-     */
-    String lock(String table) {
+    /** Reads a time without a zone as if it were in UTC. */
+    String wallSeconds(String time) {
         return switch (this) {
-            case POSTGRES ->
-                    "SELECT pg_try_advisory_lock("
-                            + LOCK_CLASS
-                            + ", '"
-                            + table
-                            + "'::regclass::oid::int)";
-            case MARIADB -> "SELECT get_lock(" + lockName(table) + ", 0)";
+            case POSTGRES -> "extract(epoch FROM CAST(" + time + " AS timestamp))";
+            case MARIADB -> "timestampdiff(MICROSECOND, '1970-01-01', " + time + ") * 0.000001";
         };
     }
 
-    String isLocked(String table) {
+    /** Makes a value of any type fit for the functions on texts. */
+    String text(String value) {
+        return this == POSTGRES ? "CAST(" + value + " AS text)" : value;
+    }
+
+    /** The SHA-256 of several values, in hexadecimal digits. */
+    String digest(List<String> values) {
         return switch (this) {
             case POSTGRES ->
-                    "SELECT count(*) > 0 FROM pg_locks WHERE locktype = 'advisory' AND granted AND classid = "
-                            + LOCK_CLASS
-                            + " AND objid = '"
-                            + table
-                            + "'::regclass AND database = (SELECT oid FROM pg_database WHERE datname = current_database())";
-            case MARIADB -> "SELECT is_used_lock(" + lockName(table) + ") IS NOT NULL";
+                    "encode(sha256(convert_to(CAST(ROW("
+                            + String.join(", ", values)
+                            + ") AS text), 'UTF8')), 'hex')";
+            case MARIADB ->
+                    values.stream()
+                            .map(value -> "coalesce(sha2(" + value + ", 256), '')")
+                            .collect(Collectors.joining(", ", "sha2(concat_ws(',', ", "), 256)"));
         };
-    }
-
-    private static String lockName(String table) {
-        String plain = table.replace("`", "");
-        return "concat('hadron:', md5("
-                + (plain.contains(".") ? "'" + plain + "'" : "concat(database(), '." + plain + "')")
-                + "))";
-    }
-
-    /** The statements that begin the session of a connector. */
-    List<String> session(String table, int majorVersion) {
-        if (this == MARIADB) {
-            return List.of("SET SESSION wait_timeout = " + SILENCE_SECONDS);
-        }
-        List<String> statements =
-                new ArrayList<>(
-                        List.of(
-                                // A deletion that a crash undoes only causes duplicates, which the
-                                // stream drops.
-                                "SET synchronous_commit = off",
-                                // The statistics of an out table say that it is empty, also when it
-                                // has a backlog.
-                                "SET enable_seqscan = off",
-                                "SET enable_sort = off",
-                                "SET tcp_keepalives_idle = 5",
-                                "SET tcp_keepalives_interval = 5",
-                                "SET tcp_keepalives_count = 3",
-                                "SET idle_in_transaction_session_timeout = '"
-                                        + SILENCE_SECONDS
-                                        + "s'",
-                                "LISTEN " + quoted(channel(table))));
-        if (majorVersion >= 12) {
-            statements.add("SET jit = off");
-        }
-        if (majorVersion >= 14) {
-            statements.add("SET idle_session_timeout = '" + SILENCE_SECONDS + "s'");
-        }
-        return statements;
     }
 }

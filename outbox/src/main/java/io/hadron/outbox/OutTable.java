@@ -1,290 +1,318 @@
 package io.hadron.outbox;
 
-import io.hadron.client.Event;
-import java.math.BigDecimal;
-import java.nio.ByteBuffer;
+import io.hadron.outbox.Column.Kind;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
 
-/** The statements on the table, on one connection. Not thread-safe. */
+/** The statements on the table, for one session and one shape of the table. Not thread-safe. */
 final class OutTable {
-    /** A batch ends at this size, so that large rows fit into memory. */
-    private static final long BATCH_BYTES = 16 << 20;
+    /** A UUID of another version than 6 or 7, which are the two that grow with time. */
+    private static final Pattern RANDOM_ID =
+            Pattern.compile(
+                    "(?i)[0-9a-f]{8}-?[0-9a-f]{4}-?[0-589a-f][0-9a-f]{3}-?[0-9a-f-]{16,17}");
 
-    private static final int FETCHED_ROWS = 100;
-
-    private final Connection connection;
+    private final Session session;
     private final OutboxConfig config;
+    private final Notices notices;
     private final Dialect dialect;
+    private final String name;
+    private final TableShape shape;
     private final Columns columns;
+    private final @Nullable RowTime time;
+    private final RowFormat format;
+    private final String unpublished;
     private final String waiting;
+    private Part order;
 
-    OutTable(Connection connection, OutboxConfig config) throws SQLException {
-        this.connection = connection;
+    OutTable(Session session, OutboxConfig config, Notices notices) throws SQLException {
+        this.session = session;
         this.config = config;
+        this.notices = notices;
         this.dialect = config.database().dialect();
-        this.columns = new Columns(connection, config);
-        this.waiting =
-                " FROM "
-                        + config.table()
-                        + " WHERE "
-                        + columns.sql(Part.PUBLISHED)
-                        + " IS NULL AND "
-                        + columns.sql(Part.ERROR)
-                        + " IS NULL";
+        this.name = config.table().sql(dialect);
+        this.shape = session.transaction(() -> TableShape.read(session, config));
+        this.columns = new Columns(shape, config);
+        this.time =
+                columns.has(Part.CREATED)
+                        ? new RowTime(columns.get(Part.CREATED), config.timeZone(), session.zone())
+                        : null;
+        this.format = new RowFormat(config, columns, time, notices);
+        this.unpublished = columns.sql(Part.PUBLISHED) + (hasFlag() ? " IS NOT TRUE" : " IS NULL");
+        this.waiting = unpublished + " AND " + columns.sql(Part.ERROR) + " IS NULL";
+        this.order = columns.has(Part.ORDER) ? Part.ORDER : Part.ID;
+    }
+
+    private boolean hasFlag() {
+        return columns.isKind(Part.PUBLISHED, Kind.BOOLEAN);
     }
 
     Columns columns() {
         return columns;
     }
 
-    /**
-     * Begins the session of a connector, and checks its privileges before the first row is
-     * published.
-     */
-    void begin() throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            for (String sql :
-                    dialect.session(
-                            config.table(), connection.getMetaData().getDatabaseMajorVersion())) {
-                statement.execute(sql);
-            }
-            statement.execute(finishing() + " WHERE 1 = 0");
+    /** Returns the doubts about the table that the operator should know. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>(columns.notes());
+        String zone = time == null ? null : time.note();
+        if (zone != null) {
+            notes.add(zone);
+        }
+        return notes;
+    }
+
+    /** Tries the statements before the first row is published. */
+    void checkPrivileges() throws SQLException {
+        session.transaction(() -> {
+            session.execute(finishing() + " WHERE 1 = 0");
             if (columns.has(Part.ERROR)) {
-                statement.execute(
-                        "UPDATE "
-                                + config.table()
-                                + " SET "
-                                + columns.sql(Part.ERROR)
-                                + " = NULL WHERE 1 = 0");
+                session.execute(refusing("NULL") + " WHERE 1 = 0");
             }
-        }
-    }
-
-    /** Takes the lock that makes this connector the working one. It ends with the connection. */
-    boolean tryLock() throws SQLException {
-        dropNotifications();
-        return ask(dialect.lock(config.table()));
-    }
-
-    /** Keeps the database from ending the session. */
-    void keepAlive() throws SQLException {
-        ask("SELECT 1");
-    }
-
-    private boolean ask(String sql) throws SQLException {
-        try (Statement query = connection.createStatement();
-                ResultSet answer = query.executeQuery(sql)) {
-            return answer.next() && answer.getBoolean(1);
-        }
+            return true;
+        });
     }
 
     /**
-     * Returns the waiting rows with the lowest ids. There is no cursor over ids, so a row that
-     * commits late is found, too.
+     * Returns the first waiting rows. There is no cursor over ids, so a row that commits late is
+     * found, too.
+     *
+     * @throws Changed if the table is no longer the one that was checked
      */
-    List<Row> next(int limit, Set<Object> passedOver) throws SQLException {
-        String time =
-                columns.has(Part.CREATED)
-                        ? dialect.epochSeconds(columns.sql(Part.CREATED))
-                        : "NULL";
-        String sql =
-                Stream.of(Part.ID, Part.KEY, Part.TYPE, Part.SUBJECT, Part.DATA, Part.STREAM)
-                                .map(columns::sql)
-                                .collect(Collectors.joining(", ", "SELECT ", ", " + time))
-                        + waiting
-                        + " ORDER BY "
-                        + columns.sql(Part.ID)
-                        + " LIMIT "
-                        + (limit + passedOver.size());
-        List<Row> rows = new ArrayList<>();
-        // PostgreSQL fetches in parts only within a transaction.
-        connection.setAutoCommit(dialect != Dialect.POSTGRES);
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setFetchSize(FETCHED_ROWS);
-            try (ResultSet result = query.executeQuery()) {
-                for (long bytes = 0; bytes < BATCH_BYTES && result.next(); ) {
-                    Row row = row(result);
-                    if (passedOver.contains(row.id())) {
-                        continue;
+    List<Row> next(ReadWindow window, Leftovers leftovers) throws SQLException {
+        List<Row> rows =
+                session.transaction(() -> {
+                    List<Row> read = read(window, leftovers);
+                    // The query has locked the table's definition until the transaction ends.
+                    if (!read.isEmpty()) {
+                        checkShape();
                     }
-                    rows.add(row);
-                    byte[] value = row.event().value();
-                    bytes += value == null ? 0 : value.length;
-                }
-            }
+                    return read;
+                });
+        if (mayOrderByTime() && rows.stream().anyMatch(OutTable::hasRandomId)) {
+            order = Part.CREATED;
+            notices.once(
+                    "The ids are random, so rows are published in the order of "
+                            + columns.get(Part.CREATED).name()
+                            + ". Rows with the same time have no order");
+            return next(window, leftovers);
         }
-        connection.setAutoCommit(true);
         return rows;
     }
 
-    private Row row(ResultSet result) throws SQLException {
-        Object id = result.getObject(1);
-        if (id == null) {
-            throw new OutboxException(
-                    "a row of " + config.table() + " has no id",
-                    "make the id column the primary key");
-        }
-        String type = result.getString(3);
-        type = type == null || type.isEmpty() ? config.attributes().type() : type;
-        byte[] data = bytes(result, 5, Part.DATA);
-        Event event = type == null ? Event.record(null, data) : cloudEvent(result, type, data);
-        String text =
-                id instanceof byte[] binary
-                        ? HexFormat.of().formatHex(binary)
-                        : id instanceof Number
-                                ? result.getBigDecimal(1).toPlainString()
-                                : result.getString(1);
-        return new Row(
-                id instanceof byte[] binary ? ByteBuffer.wrap(binary) : id,
-                text,
-                result.getString(6),
-                event.key(bytes(result, 2, Part.KEY)).id(text));
+    private boolean mayOrderByTime() {
+        return order == Part.ID
+                && config.column(Part.ORDER) == null
+                && !columns.hasNumericIds()
+                && columns.has(Part.CREATED);
     }
 
-    private Event cloudEvent(ResultSet result, String type, byte @Nullable [] data)
-            throws SQLException {
-        Event event =
-                Event.ofType(type, data == null ? new byte[0] : data)
-                        .source(config.attributes().source())
-                        .contentType(config.attributes().contentType());
-        String subject = result.getString(4);
-        BigDecimal seconds = result.getBigDecimal(7);
-        event = subject == null ? event : event.subject(subject);
-        return seconds == null
-                ? event
-                : event.header(
-                        "ce_time",
-                        Instant.ofEpochMilli(seconds.movePointRight(3).longValue()).toString());
+    private static boolean hasRandomId(Row row) {
+        return RANDOM_ID.matcher(row.idText()).matches();
     }
 
-    private byte @Nullable [] bytes(ResultSet result, int index, Part part) throws SQLException {
-        if (columns.isBinary(part)) {
-            return result.getBytes(index);
+    private List<Row> read(ReadWindow window, Leftovers leftovers) throws SQLException {
+        int limit = window.rows() + leftovers.passedOver();
+        String sql =
+                "SELECT "
+                        + format.selection(window.rowBytes())
+                        + " FROM "
+                        + name
+                        + " WHERE "
+                        + waiting
+                        + " ORDER BY "
+                        + (order == Part.ID ? "" : columns.sql(order) + ", ")
+                        + columns.sql(Part.ID)
+                        + " LIMIT "
+                        + limit;
+        List<Row> rows = new ArrayList<>();
+        List<Row.Version> seen = new ArrayList<>();
+        try (Statement query = session.statement()) {
+            query.setFetchSize(window.rows());
+            try (ResultSet result = query.executeQuery(sql)) {
+                while (result.next()) {
+                    Row row = format.read(result);
+                    seen.add(row.version());
+                    if (rows.size() < window.rows() && !leftovers.isPassedOver(row.version())) {
+                        rows.add(row);
+                    }
+                }
+            }
         }
-        String text = result.getString(index);
-        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+        if (seen.size() < limit) {
+            leftovers.keepOnly(seen);
+        }
+        return rows;
+    }
+
+    private void checkShape() throws SQLException {
+        if (!TableShape.read(session, config).equals(shape)) {
+            throw new Changed("The table " + config.table() + " has changed");
+        }
+    }
+
+    /** Checks the table again while no row waits, and names the columns that hold rows back. */
+    void review() throws SQLException {
+        session.transaction(() -> {
+            checkShape();
+            if (hidesByMark() && exists("NOT (" + unpublished + ")")) {
+                notices.once(hiddenByMark());
+            }
+            // A table that keeps its published rows may be too large for this search.
+            if (!config.marks()
+                    && columns.has(Part.ERROR)
+                    && exists(columns.sql(Part.ERROR) + " IS NOT NULL")) {
+                notices.once(
+                        "Rows with a value in "
+                                + columns.get(Part.ERROR).name()
+                                + " (columns.error) stay in the table. Set it to null to send them");
+            }
+            return true;
+        });
+    }
+
+    private boolean exists(String condition) throws SQLException {
+        return session.isTrue("EXISTS (SELECT 1 FROM " + name + " WHERE " + condition + ")");
+    }
+
+    private boolean hidesByMark() {
+        return columns.has(Part.PUBLISHED) && !config.marks();
+    }
+
+    private String hiddenByMark() {
+        return "Rows with a value in "
+                + columns.get(Part.PUBLISHED).name()
+                + " count as published, and stay in the table. If the column means something"
+                + " else, set columns.published: "
+                + Columns.NONE;
     }
 
     private String finishing() {
         return config.marks()
                 ? "UPDATE "
-                        + config.table()
+                        + name
                         + " SET "
                         + columns.sql(Part.PUBLISHED)
-                        + " = CURRENT_TIMESTAMP(3)"
-                : "DELETE FROM " + config.table();
+                        + (hasFlag() ? " = TRUE" : " = CURRENT_TIMESTAMP(3)")
+                : "DELETE FROM " + name;
+    }
+
+    private String refusing(String reason) {
+        return "UPDATE " + name + " SET " + columns.sql(Part.ERROR) + " = " + reason;
     }
 
     /**
-     * Deletes or marks published rows. Each has its own statement: one for all could scan the
-     * table, and wait for uncommitted rows.
+     * Deletes or marks published rows, if they are still as they were read.
+     *
+     * @return the rows that a constraint or a trigger holds back, with the database's message
      */
-    void finish(List<Row> rows) throws SQLException {
-        if (rows.isEmpty()) {
-            return;
+    Map<Row, String> finish(List<Row> rows) throws SQLException {
+        Map<Row, String> held = new LinkedHashMap<>();
+        try {
+            if (!rows.isEmpty()) {
+                session.transaction(() -> finishAll(rows));
+            }
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.ROW) {
+                throw e;
+            }
+            if (rows.size() == 1) {
+                held.put(rows.getFirst(), SqlFailure.text(e));
+            } else {
+                held.putAll(finish(rows.subList(0, rows.size() / 2)));
+                held.putAll(finish(rows.subList(rows.size() / 2, rows.size())));
+            }
         }
-        connection.setAutoCommit(false);
-        try (PreparedStatement change = connection.prepareStatement(finishing() + byId())) {
+        return held;
+    }
+
+    /** Each row has its own statement: one for all could scan, and wait for uncommitted rows. */
+    private int[] finishAll(List<Row> rows) throws SQLException {
+        try (PreparedStatement change =
+                session.repeated(finishing() + " WHERE " + format.condition(true) + stillWaits())) {
             for (Row row : rows) {
-                change.setObject(1, parameter(row));
+                format.bind(change, 1, row.version());
                 change.addBatch();
             }
-            change.executeBatch();
-        }
-        connection.setAutoCommit(true);
-    }
-
-    /**
-     * Writes the reason into a row, which then no longer waits. The table must have a column for
-     * it.
-     */
-    void refuse(Row row, String reason) throws SQLException {
-        try (PreparedStatement change =
-                connection.prepareStatement(
-                        "UPDATE "
-                                + config.table()
-                                + " SET "
-                                + columns.sql(Part.ERROR)
-                                + " = ?"
-                                + byId())) {
-            change.setString(1, columns.fitting(reason));
-            change.setObject(2, parameter(row));
-            change.executeUpdate();
+            return change.executeBatch();
         }
     }
 
-    private String byId() {
-        return " WHERE " + columns.sql(Part.ID) + " = ?";
+    /** With unique keys the test is left out, so that the planner takes the index of the keys. */
+    private String stillWaits() {
+        return columns.hasUniqueKeys() ? "" : " AND " + waiting;
     }
 
-    private static Object parameter(Row row) {
-        if (!(row.id() instanceof ByteBuffer binary)) {
-            return row.id();
-        }
-        byte[] bytes = new byte[binary.remaining()];
-        binary.get(binary.position(), bytes);
-        return bytes;
-    }
-
-    /** Waits for a notification where the database has them, at most for this time. */
-    void awaitRows(int millis) throws SQLException {
-        if (dialect == Dialect.POSTGRES) {
-            connection.unwrap(PGConnection.class).getNotifications(millis);
-        } else {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
-        }
-    }
-
-    /**
-     * Drops the notifications so far, which the driver would keep. The next query sees their rows.
-     */
-    void dropNotifications() throws SQLException {
-        if (dialect == Dialect.POSTGRES) {
-            connection.unwrap(PGConnection.class).getNotifications();
-        }
+    /** Writes the reasons into rows, which then no longer wait. The table must have the column. */
+    void refuse(Map<Row, String> reasons) throws SQLException {
+        session.transaction(() -> {
+            for (Map.Entry<Row, String> refusal : reasons.entrySet()) {
+                Row.Version row = refusal.getKey().version();
+                String condition = format.condition(row.digest() != null) + stillWaits();
+                try (PreparedStatement change =
+                        session.repeated(refusing("?") + " WHERE " + condition)) {
+                    String reason = columns.fitting(refusal.getValue());
+                    if (columns.isKind(Part.ERROR, Kind.BINARY)) {
+                        change.setBytes(1, reason.getBytes(StandardCharsets.UTF_8));
+                    } else {
+                        change.setString(1, reason);
+                    }
+                    format.bind(change, 2, row);
+                    change.executeUpdate();
+                }
+            }
+            return true;
+        });
     }
 
     TableStatus status() throws SQLException {
-        String age =
-                columns.has(Part.CREATED)
-                        ? dialect.epochSeconds("CURRENT_TIMESTAMP(3)")
-                                + " - "
-                                + dialect.epochSeconds("min(" + columns.sql(Part.CREATED) + ")")
-                        : "NULL";
-        String refused =
-                "(SELECT count(*) FROM "
-                        + config.table()
-                        + " WHERE "
-                        + columns.sql(Part.PUBLISHED)
-                        + " IS NULL AND "
-                        + columns.sql(Part.ERROR)
-                        + " IS NOT NULL)";
-        try (Statement query = connection.createStatement();
-                ResultSet result =
-                        query.executeQuery("SELECT count(*), " + age + ", " + refused + waiting)) {
-            result.next();
+        return session.transaction(() -> {
+            long count = count(waiting);
+            List<String> notes = notes();
+            long hidden = hidesByMark() ? count("NOT (" + unpublished + ")") : 0;
+            if (hidden > 0) {
+                notes.add(hiddenByMark());
+            }
             return new TableStatus(
-                    config.table(),
-                    result.getLong(1),
-                    columns.has(Part.CREATED) ? Math.max(0, result.getDouble(2)) : null,
-                    result.getLong(3),
-                    ask(dialect.isLocked(config.table())));
-        }
+                    config.table().toString(),
+                    count,
+                    time == null ? null : count == 0 ? Double.valueOf(0) : oldestSeconds(time),
+                    count(unpublished + " AND " + columns.sql(Part.ERROR) + " IS NOT NULL"),
+                    session.isLocked(),
+                    hidden,
+                    notes);
+        });
+    }
+
+    private long count(String condition) throws SQLException {
+        return Long.parseLong(session.ask("SELECT count(*) FROM " + name + " WHERE " + condition));
+    }
+
+    private @Nullable Double oldestSeconds(RowTime times) throws SQLException {
+        String created = columns.sql(Part.CREATED);
+        String real =
+                columns.get(Part.CREATED).isTime() ? " AND " + created + " > '1970-01-02'" : "";
+        String first =
+                session.ask(
+                        "SELECT "
+                                + times.sql(dialect, "min(" + created + ")")
+                                + " FROM "
+                                + name
+                                + " WHERE "
+                                + waiting
+                                + real);
+        Instant oldest = first == null ? null : times.parse(first);
+        String now = session.ask("SELECT " + dialect.epochSeconds("CURRENT_TIMESTAMP(3)"));
+        return oldest == null || now == null
+                ? null
+                : Math.max(0, Double.parseDouble(now) - oldest.toEpochMilli() / 1000.0);
     }
 }

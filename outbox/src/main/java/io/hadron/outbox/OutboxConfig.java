@@ -4,41 +4,42 @@ import io.hadron.ddl.FieldReader;
 import io.hadron.ddl.SettingsFile;
 import io.hadron.ddl.SourceFile;
 import java.net.InetSocketAddress;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a connector. Immutable. */
 public final class OutboxConfig {
     private static final int MAX_BATCH = 10_000;
-    private static final String NAME = "([A-Za-z_][A-Za-z0-9_$]*|\"[^\"']+\"|`[^`']+`)";
-    private static final Pattern TABLE = Pattern.compile(NAME + "([.]" + NAME + ")?");
 
     /** The attributes of CloudEvents that no column supplies. */
     record Attributes(@Nullable String type, String source, String contentType) {}
 
     private final Database database;
-    private final String table;
+    private final TableName table;
     private final Map<Part, String> columns = new EnumMap<>(Part.class);
     private final @Nullable String stream;
     private final boolean marks;
     private final int batch;
     private final Duration poll;
+    private final @Nullable ZoneId timeZone;
+    private final @Nullable Boolean largeObjects;
     private final Attributes attributes;
     private final @Nullable InetSocketAddress metrics;
 
     private OutboxConfig(FieldReader fields, Map<String, String> variables) {
         database = Database.read(fields.mapping("database"), variables);
-        table = fields.parsed("table", OutboxConfig::tableName).orElse("outbox");
+        table = fields.parsed("table", TableName::new).orElse(new TableName("outbox"));
         readColumns(fields.mapping("columns"));
         stream = fields.text("stream").orElse(null);
-        if (!columns.containsKey(Part.STREAM)) {
+        if (!columns.containsKey(Part.STREAM) || Columns.NONE.equals(columns.get(Part.STREAM))) {
             fields.require("stream");
         }
         marks =
@@ -55,7 +56,20 @@ public final class OutboxConfig {
         if (poll.toMillis() < 1 || poll.compareTo(Duration.ofHours(1)) > 0) {
             fields.problem("poll", "must be 1ms to 1h");
         }
-        attributes = readAttributes(fields.mapping("cloudEvents"), table);
+        timeZone = fields.parsed("timeZone", OutboxConfig::zone).orElse(null);
+        largeObjects =
+                fields.word(
+                                "largeObjects",
+                                text ->
+                                        Optional.of(text)
+                                                .filter(List.of("true", "false")::contains),
+                                new TreeSet<>(List.of("true", "false")))
+                        .map(Boolean::valueOf)
+                        .orElse(null);
+        if (Boolean.TRUE.equals(largeObjects) && database.dialect() != Dialect.POSTGRES) {
+            fields.problem("largeObjects", "only PostgreSQL has large objects");
+        }
+        attributes = readAttributes(fields.mapping("cloudEvents"), table.toString());
         FieldReader listener = fields.mapping("metrics");
         metrics = fields.has("metrics") ? readAddress(listener) : null;
     }
@@ -82,10 +96,15 @@ public final class OutboxConfig {
 
     /** Returns a table's name if it is safe in SQL: one or two identifiers, which may be quoted. */
     public static String tableName(String text) {
-        if (!TABLE.matcher(text).matches()) {
-            throw new IllegalArgumentException("must be NAME or SCHEMA.NAME");
+        return new TableName(text).toString();
+    }
+
+    private static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException("must be a zone such as UTC or Europe/Berlin", e);
         }
-        return text;
     }
 
     private void readColumns(FieldReader fields) {
@@ -120,7 +139,7 @@ public final class OutboxConfig {
         return database;
     }
 
-    String table() {
+    TableName table() {
         return table;
     }
 
@@ -143,6 +162,16 @@ public final class OutboxConfig {
 
     Duration poll() {
         return poll;
+    }
+
+    /** Returns the zone of times without one; null = the zone of the database. */
+    @Nullable ZoneId timeZone() {
+        return timeZone;
+    }
+
+    /** Returns whether the data column holds numbers of large objects; null = not set. */
+    @Nullable Boolean largeObjects() {
+        return largeObjects;
     }
 
     Attributes attributes() {

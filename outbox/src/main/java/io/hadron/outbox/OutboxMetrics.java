@@ -6,18 +6,25 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The counters of a connector, and their page for Prometheus. Thread-safe. */
 final class OutboxMetrics implements AutoCloseable {
+    private static final long WORKER_SECONDS = 5;
+
     private final OutboxConfig config;
     private final LongAdder published = new LongAdder();
     private final LongAdder duplicates = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private volatile boolean working;
+    private volatile int passedOver;
+    private volatile @Nullable CompletableFuture<TableStatus> wanted;
     private @Nullable HttpServer server;
 
     OutboxMetrics(OutboxConfig config) {
@@ -62,6 +69,32 @@ final class OutboxMetrics implements AutoCloseable {
         working = now;
     }
 
+    /** Sets the number of refused rows that no column marks. */
+    void passedOver(int rows) {
+        passedOver = rows;
+    }
+
+    /** Answers a scrape that got no connection of its own. The connector's thread calls it. */
+    void serve(OutTable table) throws SQLException {
+        CompletableFuture<TableStatus> request = wanted;
+        if (request != null && !request.isDone()) {
+            request.complete(table.status());
+        }
+    }
+
+    private TableStatus status() throws SQLException {
+        try {
+            return TableStatus.of(config);
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.LIMIT) {
+                throw e;
+            }
+            CompletableFuture<TableStatus> request = new CompletableFuture<>();
+            wanted = request;
+            return request.orTimeout(WORKER_SECONDS, TimeUnit.SECONDS).join();
+        }
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] page = page().getBytes(StandardCharsets.UTF_8);
@@ -83,14 +116,15 @@ final class OutboxMetrics implements AutoCloseable {
                         + line("duplicates_total", duplicates.sum())
                         + line("refused_total", refused.sum());
         try {
-            TableStatus table = TableStatus.of(config);
+            TableStatus table = status();
             Double age = table.oldestSeconds();
             return page
                     + line("database_up", 1)
                     + line("rows_waiting", table.waiting())
-                    + line("rows_refused", table.refused())
+                    + line("rows_refused", table.refused() + passedOver)
+                    + line("rows_skipped", table.skipped())
                     + (age == null ? "" : line("oldest_age_seconds", age));
-        } catch (SQLException | OutboxException e) {
+        } catch (SQLException | OutboxException | CompletionException e) {
             // A missing figure must not look like an empty table.
             return page + line("database_up", 0);
         }

@@ -12,7 +12,9 @@ enum Part {
     STREAM("stream"),
     CREATED("created_at"),
     PUBLISHED("published_at"),
-    ERROR("error");
+    ERROR("error"),
+    /** No column gets this role by its name. */
+    ORDER("");
 
     private final String defaultColumn;
 

@@ -29,43 +29,77 @@ final class Round {
                     ErrorCode.INVALID_ID,
                     ErrorCode.ID_TOO_OLD);
 
+    private final Targets targets;
+    private final @Nullable String defaultStream;
+    private final Map<String, String> unusable = new HashMap<>();
     private final Map<Row, CompletableFuture<Receipt>> sent = new LinkedHashMap<>();
     private final List<Row> confirmed = new ArrayList<>();
     private final Map<Row, String> refused = new LinkedHashMap<>();
     private final Map<Row, Receipt> duplicates = new LinkedHashMap<>();
 
-    /** Sends the rows in their order. The future completes when all have their result. */
-    CompletableFuture<Void> send(List<Row> rows, Targets targets, @Nullable String defaultStream) {
-        Map<String, String> unusable = new HashMap<>();
+    Round(Targets targets, @Nullable String defaultStream) {
+        this.targets = targets;
+        this.defaultStream = defaultStream;
+    }
+
+    /**
+     * Sends the rows in their order, up to the first whose contents the query has left out. The
+     * window is fitted to that row. The future completes when all sent rows have their result.
+     */
+    CompletableFuture<Void> send(List<Row> rows, ReadWindow window) {
         Set<Publisher> used = new HashSet<>();
+        long largest = 0;
         for (Row row : rows) {
             String stream =
                     row.stream() == null || row.stream().isEmpty() ? defaultStream : row.stream();
-            String problem =
-                    stream == null
-                            ? "neither the row nor the settings name a stream"
-                            : unusable.get(stream);
-            if (stream != null && problem == null) {
-                try {
-                    Publisher publisher = targets.of(stream);
-                    used.add(publisher);
-                    sent.put(row, publisher.publishAsync(row.event()));
-                } catch (OutboxException e) {
-                    if (stream.equals(defaultStream)) {
-                        throw e;
-                    }
-                    problem = String.valueOf(e.getMessage());
-                    unusable.put(stream, problem);
-                }
-            }
+            String problem = row.problem() == null ? problem(row, stream, window) : row.problem();
             if (problem != null) {
                 refused.put(row, problem);
+                continue;
             }
+            largest = Math.max(largest, row.version().bytes());
+            if (row.event() == null) {
+                break;
+            }
+            Publisher publisher = targets.of(Objects.requireNonNull(stream)).publisher();
+            used.add(publisher);
+            sent.put(row, publisher.publishAsync(row.event()));
         }
+        window.fit(largest);
         return CompletableFuture.allOf(
                 used.stream()
                         .map(publisher -> publisher.async().flush())
                         .toArray(CompletableFuture[]::new));
+    }
+
+    private @Nullable String problem(Row row, @Nullable String stream, ReadWindow window) {
+        if (stream == null) {
+            return "neither the row nor the settings name a stream";
+        }
+        if (unusable.containsKey(stream)) {
+            return unusable.get(stream);
+        }
+        try {
+            return sizeProblem(row.version().bytes(), targets.of(stream).maxBytes(), window);
+        } catch (OutboxException e) {
+            if (stream.equals(defaultStream)) {
+                throw e;
+            }
+            unusable.put(stream, String.valueOf(e.getMessage()));
+            return unusable.get(stream);
+        }
+    }
+
+    private static @Nullable String sizeProblem(long bytes, int streamBytes, ReadWindow window) {
+        String limit;
+        if (streamBytes > 0 && bytes > streamBytes) {
+            limit = "the stream's maxRecordSize is " + streamBytes;
+        } else if (bytes > window.maxRowBytes()) {
+            limit = "the connector's heap takes " + window.maxRowBytes() + "; raise HADRON_HEAP";
+        } else {
+            return null;
+        }
+        return ErrorCode.RECORD_TOO_LARGE + ": the row has " + bytes + " bytes, " + limit;
     }
 
     /**
@@ -75,9 +109,18 @@ final class Round {
      *     then sent again
      */
     void sort(HadronClient client) {
+        Map<Receipt, Row> owners = new HashMap<>();
         sent.forEach((row, result) -> {
             try {
                 Receipt receipt = result.join();
+                Row owner =
+                        owners.putIfAbsent(
+                                new Receipt(receipt.stream(), 0, receipt.offset(), false), row);
+                if (owner != null && !owner.version().equals(row.version())) {
+                    // One record stands for one row, also if two rows make the same event.
+                    refused.put(row, Proof.taken(receipt));
+                    return;
+                }
                 confirmed.add(row);
                 if (receipt.duplicate()) {
                     duplicates.put(row, receipt);
@@ -93,17 +136,14 @@ final class Round {
                 refused.put(row, error.code() + ": " + error.fault().message());
             }
         });
-        for (Row row : ReusedIds.among(client, duplicates)) {
-            Receipt first = Objects.requireNonNull(duplicates.remove(row));
-            refused.put(
-                    row,
-                    ErrorCode.DUPLICATE_ID
-                            + ": another record has this id, at "
-                            + first.stream()
-                            + "/0/"
-                            + first.offset());
-        }
-        confirmed.removeIf(refused::containsKey);
+        refuse(Proof.failures(client, duplicates));
+    }
+
+    /** Adds refusals, also of rows that were confirmed. */
+    void refuse(Map<Row, String> reasons) {
+        refused.putAll(reasons);
+        duplicates.keySet().removeAll(reasons.keySet());
+        confirmed.removeIf(reasons::containsKey);
     }
 
     List<Row> confirmed() {

@@ -8,9 +8,9 @@ import io.hadron.client.admin.StreamMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** The publishers of the target streams. Not thread-safe. */
+/** The publishers of the target streams. One thread uses them; another may close them. */
 final class Targets implements AutoCloseable {
     /** A record must not time out: later records of its key would pass it. */
     private static final PublisherOptions OPTIONS =
@@ -22,9 +22,16 @@ final class Targets implements AutoCloseable {
      */
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(2);
 
+    /**
+     * A stream as it was checked.
+     *
+     * @param maxBytes the size of the largest record; 0 = no limit
+     */
+    record Target(Publisher publisher, long id, int maxBytes) {}
+
     private final HadronClient client;
     private final String namespace;
-    private final Map<String, Publisher> publishers = new TreeMap<>();
+    private final Map<String, Target> targets = new ConcurrentHashMap<>();
 
     /**
      * @param namespace the namespace of names without one
@@ -35,20 +42,45 @@ final class Targets implements AutoCloseable {
     }
 
     /**
-     * Returns the publisher of a stream.
+     * Returns a stream with its publisher.
      *
      * @throws OutboxException if the stream does not exist or is no OutTable
      */
-    Publisher of(String stream) {
-        Publisher known = publishers.get(stream);
+    Target of(String stream) {
+        String name = stream.contains("/") ? stream : namespace + "/" + stream;
+        Target known = targets.get(name);
         if (known == null) {
-            known = open(stream.contains("/") ? stream : namespace + "/" + stream);
-            publishers.put(stream, known);
+            known = open(name);
+            targets.put(name, known);
         }
         return known;
     }
 
-    private Publisher open(String name) {
+    /**
+     * Checks that the streams are still the same ones. A publisher follows its stream's name, also
+     * to a new stream that stores repeats twice, or that lacks the records sent so far.
+     *
+     * @throws Changed if a stream was replaced or deleted
+     */
+    void verify() {
+        if (targets.isEmpty()) {
+            return;
+        }
+        try {
+            for (StreamMetadata now : client.admin().metadata(List.copyOf(targets.keySet()))) {
+                String name = now.namespace() + "/" + now.name();
+                Target known = targets.get(name);
+                if (known == null || known.id() != now.id()) {
+                    throw new Changed("The stream " + name + " was replaced");
+                }
+                targets.put(name, new Target(known.publisher(), now.id(), now.maxRecordBytes()));
+            }
+        } catch (HadronException.NotFound e) {
+            throw new Changed("A stream was deleted: " + e.fault().message());
+        }
+    }
+
+    private Target open(String name) {
         String advice = "create it with: hadron stream create " + name + " --out-table integer";
         try {
             List<StreamMetadata> found = client.admin().metadata(List.of(name));
@@ -60,7 +92,9 @@ final class Targets implements AutoCloseable {
                         name + " is no OutTable stream, so it would store repeated rows twice",
                         "choose a stream with type: OutTable");
             }
-            return client.publisher(name, OPTIONS);
+            StreamMetadata stream = found.getFirst();
+            return new Target(
+                    client.publisher(name, OPTIONS), stream.id(), stream.maxRecordBytes());
         } catch (HadronException.NotFound | HadronException.Invalid e) {
             throw new OutboxException(e.fault().message(), advice);
         } catch (IllegalArgumentException e) {
@@ -71,9 +105,9 @@ final class Targets implements AutoCloseable {
 
     /** Forgets the publishers, since a stream may have been deleted or replaced. */
     void reset() {
-        List<Publisher> open = List.copyOf(publishers.values());
-        publishers.clear();
-        open.forEach(Publisher::close);
+        List<Target> open = List.copyOf(targets.values());
+        targets.clear();
+        open.forEach(target -> target.publisher().close());
     }
 
     @Override

@@ -8,13 +8,8 @@ CREATE TABLE ${table} (
     published_at timestamptz,  -- only used with after: mark
     error        text          -- why the row was refused; set it to null to try again
 );
-CREATE INDEX ${name}_waiting ON ${table} (id) WHERE published_at IS NULL AND error IS NULL;
-
--- Optional: wakes the connector at each commit.
-CREATE FUNCTION ${name}_notify() RETURNS trigger LANGUAGE plpgsql AS
-    'BEGIN PERFORM pg_notify(''${name}'', ''''); RETURN NULL; END';
-CREATE TRIGGER ${name}_notify AFTER INSERT ON ${table} FOR EACH STATEMENT EXECUTE FUNCTION ${name}_notify();
-
+CREATE INDEX ${index} ON ${table} (id) WHERE published_at IS NULL AND error IS NULL;
+${trigger}
 -- Write the event in the same transaction as the data, and after it: the lock on the data orders the ids of a key.
 --   BEGIN;
 --   UPDATE orders SET state = 'paid' WHERE id = 7;

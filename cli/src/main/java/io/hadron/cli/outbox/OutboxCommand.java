@@ -61,7 +61,7 @@ public final class OutboxCommand {
                 throw new CommandFailure(
                         ExitCode.UNAVAILABLE,
                         String.valueOf(e.getMessage()),
-                        "check database.url, and that the database runs",
+                        "check database.url, and that the database runs and has a connection to spare",
                         e);
             }
         }
@@ -126,6 +126,13 @@ public final class OutboxCommand {
         @Option(names = "--table", paramLabel = "NAME", description = "Default: outbox.")
         private String table = "outbox";
 
+        @Option(
+                names = "--trigger",
+                description =
+                        "Add a trigger that wakes the connector at each commit (PostgreSQL). It"
+                                + " shortens the delay, and slows the application's commits.")
+        private boolean trigger;
+
         @Override
         protected int run(Session session) {
             Dialect chosen =
@@ -136,8 +143,12 @@ public final class OutboxCommand {
                                 throw CommandFailure.usage(
                                         "unknown dialect " + dialect, "use postgres or mariadb");
                     };
+            if (trigger && chosen != Dialect.POSTGRES) {
+                throw CommandFailure.usage(
+                        "only PostgreSQL can wake the connector", "leave out --trigger");
+            }
             try {
-                session.output().print(chosen.script(table));
+                session.output().print(chosen.script(table, trigger));
             } catch (IllegalArgumentException e) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
@@ -155,7 +166,8 @@ public final class OutboxCommand {
     static final class ShowTable extends WithConfig {
         @Override
         void run(Session session, OutboxConfig config) throws SQLException {
-            TableStatus status = TableStatus.of(config);
+            TableStatus status = TableStatus.of(config, session::say);
+            status.notes().forEach(session::say);
             Double seconds = status.oldestSeconds();
             Long oldestMs = seconds == null ? null : Math.round(seconds * 1000);
             session.output()
@@ -165,6 +177,7 @@ public final class OutboxCommand {
                                     .put("waiting", status.waiting())
                                     .put("oldestMs", oldestMs)
                                     .put("refused", status.refused())
+                                    .put("skipped", status.skipped())
                                     .put("working", status.served()),
                             node ->
                                     "Table "
@@ -179,7 +192,12 @@ public final class OutboxCommand {
                                                     : ", the oldest for " + Column.age(oldestMs))
                                             + "\n  refused: "
                                             + Column.count(status.refused())
-                                            + " rows\n");
+                                            + " rows\n"
+                                            + (status.skipped() == 0
+                                                    ? ""
+                                                    : "  skipped: "
+                                                            + Column.count(status.skipped())
+                                                            + " rows that count as published\n"));
         }
     }
 }

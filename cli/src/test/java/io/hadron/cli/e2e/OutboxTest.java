@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("e2e")
 @Timeout(240)
 @ParameterizedClass(name = "{0}")
-@ValueSource(strings = {"postgres", "mariadb"})
+@ValueSource(strings = {"postgres", "mariadb", "mysql"})
 class OutboxTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 3);
@@ -191,6 +191,23 @@ class OutboxTest {
                                                         + "\ncolumns: {id: uid, data: payload}"))
                                 .err())
                 .contains("needs integer ids");
+    }
+
+    @Test
+    void ofTwoRowsWithOneIdTheSecondStays() throws Exception {
+        database.execute(
+                "CREATE TABLE twins (tenant int, id bigint, data text, error text, published_at int NOT NULL DEFAULT 1, PRIMARY KEY (tenant, id))");
+        database.execute(
+                "INSERT INTO twins (tenant, id, data) VALUES (1, 1, 'same'), (2, 1, 'same')");
+        String config = config("table: twins\nbatch: 1\nstream: " + stream);
+        try (CliProcess _ = new CliProcess(NODE.url(), "outbox", "run", "--config", config)) {
+            awaitWaiting(config, 0);
+        }
+        assertThat(NODE.run("peek", stream, "--values").out()).isEqualTo("same\n");
+        assertThat(database.query("SELECT error FROM twins"))
+                .singleElement()
+                .asString()
+                .startsWith("DUPLICATE_ID");
     }
 
     @Test

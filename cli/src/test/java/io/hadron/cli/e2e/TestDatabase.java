@@ -54,13 +54,21 @@ final class TestDatabase implements AutoCloseable {
         Path programs = programsOf(dialect);
         assumeTrue(
                 programs != null,
-                "needs the server of " + dialect + ": apt-get install postgresql mariadb-server");
+                "needs the server of "
+                        + dialect
+                        + ": apt-get install postgresql mariadb-server; for MySQL, HADRON_TEST_MYSQL names the folder with mysqld");
         TestDatabase database = new TestDatabase(dialect, programs);
         database.install();
         return database;
     }
 
     private static Path programsOf(String dialect) throws IOException {
+        if (dialect.equals("mysql")) {
+            String folder = System.getenv("HADRON_TEST_MYSQL");
+            return folder != null && Files.isExecutable(Path.of(folder, "mysqld"))
+                    ? Path.of(folder)
+                    : null;
+        }
         if (dialect.equals("mariadb")) {
             return Files.isExecutable(Path.of("/usr/sbin/mariadbd")) ? Path.of("/usr/sbin") : null;
         }
@@ -123,27 +131,42 @@ final class TestDatabase implements AutoCloseable {
                 .start();
     }
 
-    private void install() throws Exception {
-        Process installing =
-                isPostgres()
-                        ? run(
-                                programs + "/initdb",
-                                "-N",
-                                "-A",
-                                "trust",
-                                "-U",
-                                "admin",
-                                "-E",
-                                "UTF8",
-                                "--no-locale",
-                                "data")
-                        : run(
-                                "mariadb-install-db",
+    private Process mysql(String... options) throws IOException {
+        List<String> line =
+                new ArrayList<>(
+                        List.of(
+                                programs + "/mysqld",
                                 "--no-defaults",
                                 "--datadir=" + folder + "/data",
-                                "--auth-root-authentication-method=normal",
-                                "--skip-test-db",
-                                "--innodb-log-file-size=8M");
+                                "--innodb-redo-log-capacity=8M",
+                                "--performance-schema=off"));
+        line.addAll(List.of(options));
+        return run(line.toArray(String[]::new));
+    }
+
+    private void install() throws Exception {
+        Process installing =
+                dialect.equals("mysql")
+                        ? mysql("--initialize-insecure")
+                        : isPostgres()
+                                ? run(
+                                        programs + "/initdb",
+                                        "-N",
+                                        "-A",
+                                        "trust",
+                                        "-U",
+                                        "admin",
+                                        "-E",
+                                        "UTF8",
+                                        "--no-locale",
+                                        "data")
+                                : run(
+                                        "mariadb-install-db",
+                                        "--no-defaults",
+                                        "--datadir=" + folder + "/data",
+                                        "--auth-root-authentication-method=normal",
+                                        "--skip-test-db",
+                                        "--innodb-log-file-size=8M");
         assertThat(installing.waitFor()).as(Files.readString(folder.resolve("log"))).isZero();
         restart();
         try (Connection admin = admin();
@@ -170,28 +193,34 @@ final class TestDatabase implements AutoCloseable {
 
     void restart() throws IOException {
         server =
-                isPostgres()
-                        ? run(
-                                programs + "/postgres",
-                                "-D",
-                                "data",
-                                "-p",
-                                "" + port,
-                                "-h",
-                                "127.0.0.1",
-                                "-k",
-                                "",
-                                "-c",
-                                "dynamic_shared_memory_type=mmap")
-                        : run(
-                                programs + "/mariadbd",
-                                "--no-defaults",
-                                "--datadir=" + folder + "/data",
+                dialect.equals("mysql")
+                        ? mysql(
                                 "--port=" + port,
                                 "--bind-address=127.0.0.1",
                                 "--socket=" + folder + "/socket",
-                                "--skip-name-resolve",
-                                "--innodb-log-file-size=8M");
+                                "--mysqlx=off")
+                        : isPostgres()
+                                ? run(
+                                        programs + "/postgres",
+                                        "-D",
+                                        "data",
+                                        "-p",
+                                        "" + port,
+                                        "-h",
+                                        "127.0.0.1",
+                                        "-k",
+                                        "",
+                                        "-c",
+                                        "dynamic_shared_memory_type=mmap")
+                                : run(
+                                        programs + "/mariadbd",
+                                        "--no-defaults",
+                                        "--datadir=" + folder + "/data",
+                                        "--port=" + port,
+                                        "--bind-address=127.0.0.1",
+                                        "--socket=" + folder + "/socket",
+                                        "--skip-name-resolve",
+                                        "--innodb-log-file-size=8M");
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
                 .until(() -> {
@@ -219,7 +248,8 @@ final class TestDatabase implements AutoCloseable {
     }
 
     Connection connect() throws SQLException {
-        return DriverManager.getConnection(url(), "shop", "secret");
+        return DriverManager.getConnection(
+                url() + (dialect.equals("mysql") ? "?sslMode=trust" : ""), "shop", "secret");
     }
 
     void execute(String sql) throws SQLException {
