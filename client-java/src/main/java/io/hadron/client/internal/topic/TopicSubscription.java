@@ -300,9 +300,9 @@ final class TopicSubscription implements Subscription {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        // No other member has the buffer of a responder or a queue member.
+        // A queue member's buffer would be lost in silence. Requesters hear of dropped requests.
         boolean inHandler = Thread.currentThread().equals(handling);
-        dropping = inHandler || (request.getQueue().isEmpty() && !request.getResponds());
+        dropping = inHandler || request.getQueue().isEmpty() || request.getResponds();
         if (lane.onClientThread() || inHandler) {
             new Thread(this::shutDown, "hadron-topic-close").start();
         } else {
