@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The connector as a process, between a real database and a real node. */
 @Tag("e2e")
+@Tag("slow")
 @Timeout(240)
 @ParameterizedClass(name = "{0}")
 @ValueSource(strings = {"postgres", "mariadb", "mysql"})
