@@ -1,7 +1,7 @@
 package io.hadron.cli.group;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.schema.RenderedYaml;
+import io.hadron.cli.output.RenderedYaml;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;

@@ -3,6 +3,7 @@ package io.hadron.cli.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Json;
+import io.hadron.cli.output.RenderedYaml;
 import io.hadron.client.admin.ObjectInfo;
 
 /** Schema objects as JSON with stable field names. */

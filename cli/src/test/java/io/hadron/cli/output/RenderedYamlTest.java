@@ -1,8 +1,7 @@
-package io.hadron.cli.schema;
+package io.hadron.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.cli.output.Json;
 import org.junit.jupiter.api.Test;
 
 class RenderedYamlTest {

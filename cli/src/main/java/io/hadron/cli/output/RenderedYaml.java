@@ -1,8 +1,7 @@
-package io.hadron.cli.schema;
+package io.hadron.cli.output;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
