@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,6 +50,23 @@ class LinksTest {
             }
         }
         assertThat(missing).as("tests that are named and not there").isEmpty();
+    }
+
+    @Test
+    void everyGuaranteeHasAQuickTest() throws IOException {
+        Set<String> quick = new HashSet<>();
+        for (Path source : files(ROOT, "Test.java")) {
+            if (!Files.readAllLines(source).contains("@Tag(\"slow\")")) {
+                quick.add(source.getFileName().toString().replace(".java", ""));
+            }
+        }
+        assertThat(Files.readAllLines(ROOT.resolve("docs/reliability/guarantees.md")))
+                .filteredOn(line -> line.startsWith("| ") && !line.startsWith("| guarantee |"))
+                .isNotEmpty()
+                .allMatch(line ->
+                        TEST.matcher(line)
+                                .results()
+                                .anyMatch(test -> quick.contains(test.group(1))));
     }
 
     @Test
