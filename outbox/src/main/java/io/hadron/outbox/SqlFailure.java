@@ -1,5 +1,6 @@
 package io.hadron.outbox;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;
@@ -74,11 +75,15 @@ enum SqlFailure {
 
     /** Returns the first line of the message, without the number of the connection. */
     static String text(SQLException failure) {
-        return String.valueOf(first(failure).getMessage())
-                .lines()
-                .findFirst()
-                .orElse("")
-                .replaceAll("\\(conn=-?\\d+\\) ", "");
+        SQLException first = first(failure);
+        String message = String.valueOf(first.getMessage());
+        // PostgreSQL's driver says only "The connection attempt failed." for a silent server.
+        if (first.getCause() instanceof IOException cause
+                && cause.getMessage() != null
+                && !message.contains(cause.getMessage())) {
+            message += " (" + cause.getMessage() + ")";
+        }
+        return message.lines().findFirst().orElse("").replaceAll("\\(conn=-?\\d+\\) ", "");
     }
 
     /** The failure of a batch quotes its statement, and hides the cause behind it. */
