@@ -27,11 +27,14 @@ import java.util.stream.Stream;
  * as the package's user.
  */
 final class TestDatabase implements AutoCloseable {
+    private static final Path PGBOUNCER = Path.of("/usr/sbin/pgbouncer");
+
     private final String dialect;
     private final Path programs;
     private final Path folder;
     private final int port = freePort();
     private Process server;
+    private Process pooler;
 
     private TestDatabase(String dialect, Path programs) throws IOException {
         this.dialect = dialect;
@@ -229,6 +232,31 @@ final class TestDatabase implements AutoCloseable {
                 });
     }
 
+    /**
+     * Starts PgBouncer in transaction mode, with one session for all clients, and returns its URL.
+     * Skips the test if it is not installed.
+     */
+    String startPooler() throws IOException {
+        assumeTrue(Files.isExecutable(PGBOUNCER), "needs PgBouncer: apt-get install pgbouncer");
+        int poolPort = freePort();
+        Files.writeString(folder.resolve("users"), "\"shop\" \"secret\"\n");
+        Files.write(
+                folder.resolve("pool.ini"),
+                List.of(
+                        "[databases]",
+                        "shop = host=127.0.0.1 port=" + port + " pool_size=1",
+                        "[pgbouncer]",
+                        "pool_mode = transaction",
+                        "listen_addr = 127.0.0.1",
+                        "listen_port = " + poolPort,
+                        "unix_socket_dir =",
+                        "auth_type = plain",
+                        "auth_file = users",
+                        "ignore_startup_parameters = extra_float_digits"));
+        pooler = run(PGBOUNCER.toString(), "pool.ini");
+        return url().replace(":" + port, ":" + poolPort);
+    }
+
     /** Sends SIGKILL to the server and its processes. */
     void kill() throws InterruptedException {
         List<ProcessHandle> children = server.descendants().toList();
@@ -273,6 +301,9 @@ final class TestDatabase implements AutoCloseable {
 
     @Override
     public void close() throws IOException, InterruptedException {
+        if (pooler != null) {
+            pooler.destroyForcibly().waitFor();
+        }
         List<ProcessHandle> children = server.descendants().toList();
         server.destroy();
         if (!server.waitFor(20, TimeUnit.SECONDS)) {
