@@ -175,7 +175,7 @@ final class FakeGroup {
                 channel.held.remove(offset);
                 acked.add(offset);
             }
-            case NACK -> {
+            case NACK, SPARE, RETURN -> {
                 channel.held.remove(offset);
                 returned.add(offset);
             }

@@ -222,6 +222,7 @@ final class ConsumerModel {
                     givenUp.add(new GiveUp(o, attempts, DeadLetterOrigin.Cause.REJECTED));
                 }
             }
+            case SPARE, RETURN -> throw new AssertionError("the model plays no " + item.kind());
             case EXTEND -> {
                 long more =
                         item.delayMs() == SettleItem.BACKOFF
