@@ -1,12 +1,12 @@
 package io.hadron.bench;
 
-import java.util.Locale;
 import io.hadron.bench.compare.CompareCommand;
 import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.feature.IdsCommand;
 import io.hadron.bench.feature.KeysCommand;
 import io.hadron.bench.feature.PipelineCommand;
 import io.hadron.client.HadronException;
+import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

@@ -1,16 +1,16 @@
 package io.hadron.bench;
 
-import picocli.CommandLine.Mixin;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.PrintStream;
-import java.io.IOException;
 import io.hadron.bench.jmh.Microbenchmarks;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,6 +1,5 @@
 package io.hadron.cli;
 
-import java.util.Locale;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.ExitCode;
@@ -13,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;

@@ -3,10 +3,10 @@ package io.hadron.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.client.internal.text.UriText;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.util.ArrayList;
-import io.hadron.proto.ErrorCode;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.hadron.testkit;
 
-import java.time.InstantSource;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -14,6 +13,7 @@ import io.hadron.core.cluster.state.Transition;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ClusterController;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,8 +1,5 @@
 package io.hadron.testkit;
 
-import java.time.ZoneOffset;
-import java.time.InstantSource;
-import java.time.Clock;
 import io.hadron.client.Committed;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
@@ -27,8 +24,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,25 +1,25 @@
 package io.hadron.testkit;
 
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.hadron.client.admin.ObjectRef;
-import io.hadron.proto.batch.RecordHeader;
-import io.hadron.proto.ErrorCode;
-import io.hadron.client.StageWorker;
-import io.hadron.client.HadronClient;
-import java.time.Instant;
-import java.util.LinkedHashMap;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.kafka.CloudEventDeserializer;
 import io.cloudevents.kafka.CloudEventSerializer;
 import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.StageWorker;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.RecordHeader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;

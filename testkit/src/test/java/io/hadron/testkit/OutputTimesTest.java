@@ -2,10 +2,10 @@ package io.hadron.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.admin.ChangeSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,7 +1,5 @@
 package io.hadron.bench.compare;
 
-import java.util.Map;
-import picocli.CommandLine.Mixin;
 import io.hadron.bench.FormOption;
 import io.hadron.bench.load.HadronTopics;
 import io.hadron.bench.load.TopicDriver;
@@ -12,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Hadron's topics, against the subjects of core NATS. */

@@ -1,6 +1,5 @@
 package io.hadron.bench.feature;
 
-import picocli.CommandLine.Mixin;
 import io.hadron.bench.FormOption;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs some variants of a load in turns, and prints their median rates relative to a baseline. */

@@ -1,6 +1,5 @@
 package io.hadron.bench.feature;
 
-import picocli.CommandLine.Mixin;
 import io.hadron.bench.FormOption;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.PipelineLoad;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The throughput of a pipeline at saturation, and the latency of its stages at a fixed rate. */

@@ -2,10 +2,10 @@ package io.hadron.cli.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.time.format.DateTimeFormatter;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.client.Event;
 import java.time.Duration;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.regex.Pattern;

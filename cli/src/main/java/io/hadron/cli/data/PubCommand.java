@@ -1,6 +1,5 @@
 package io.hadron.cli.data;
 
-import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
@@ -12,6 +11,7 @@ import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.hadron.cli.group;
 
-import io.hadron.client.admin.SeekResult;
-import io.hadron.client.admin.SeekOptions;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.Starts;
 import io.hadron.cli.output.Column;
@@ -14,6 +12,8 @@ import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.admin.SeekOptions;
+import io.hadron.client.admin.SeekResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

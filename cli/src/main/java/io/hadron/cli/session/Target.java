@@ -1,9 +1,9 @@
 package io.hadron.cli.session;
 
-import java.util.Locale;
-import java.util.List;
-import io.hadron.client.HadronException;
 import io.hadron.client.ClientOptions;
+import io.hadron.client.HadronException;
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,9 @@
 package io.hadron.cli.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.hadron.client.Transaction;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.client.Consumer;
@@ -16,6 +15,7 @@ import io.hadron.client.Outcome;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.Subscription;
+import io.hadron.client.Transaction;
 import io.hadron.proto.batch.Compression;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.hadron.control.consumer;
 
-import io.hadron.core.model.ObjectId;
-import java.util.Objects;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
@@ -14,11 +12,13 @@ import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.MalformedConsumerDataException;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

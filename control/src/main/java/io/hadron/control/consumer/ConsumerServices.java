@@ -1,11 +1,11 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.LogServices;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.stream.StreamClock;
 
 /**
  * Services that all consumer controllers of a node share.

@@ -1,6 +1,5 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.Failures;
@@ -10,6 +9,7 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect.PublishDeadLetter;
 import io.hadron.core.consumer.ConsumerInput;

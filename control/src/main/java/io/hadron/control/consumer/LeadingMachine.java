@@ -1,12 +1,12 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.shard.PendingEffects;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;

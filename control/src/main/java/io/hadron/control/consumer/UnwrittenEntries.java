@@ -1,8 +1,8 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.stream.StreamClock;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
+import io.hadron.control.stream.StreamClock;
 import io.hadron.core.consumer.ConsumerEntry;
 import io.hadron.core.consumer.ConsumerStep;
 import java.util.ArrayList;

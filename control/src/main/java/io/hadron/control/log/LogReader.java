@@ -1,11 +1,11 @@
 package io.hadron.control.log;
 
-import io.hadron.control.shard.BacklogMemory;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.OutOfBuffersException;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.BacklogMemory;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.storage.ReadOutcome;

@@ -1,10 +1,10 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.stream.StreamClock;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.StreamClock;
 import io.hadron.core.model.TargetPartition;
 import java.util.function.BiConsumer;
 

@@ -1,6 +1,5 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.proto.wire.OutputTarget;
 import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
@@ -12,6 +11,7 @@ import io.hadron.core.pipeline.TaskDesk;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.OutputTarget;
 import io.hadron.proto.wire.TaskHead;
 import io.hadron.proto.wire.TaskPush;
 import io.hadron.proto.wire.TaskShape;

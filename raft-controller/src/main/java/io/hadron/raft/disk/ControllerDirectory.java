@@ -1,6 +1,5 @@
 package io.hadron.raft.disk;
 
-import org.apache.ratis.server.RaftServer;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ControllerConfig;
 import io.hadron.raft.ControllerConfig.Identity;
@@ -25,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**

@@ -4,7 +4,6 @@ import static io.hadron.server.request.Route.atOnce;
 import static io.hadron.server.request.Route.blocking;
 import static io.hadron.server.request.Route.takingOver;
 
-import io.hadron.proto.wire.BacklogRequest;
 import com.google.protobuf.MessageLite;
 import io.hadron.control.node.CommandSender;
 import io.hadron.control.node.Partitions;
@@ -15,6 +14,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.AllocateProducerResponse;
 import io.hadron.proto.wire.AuditRequest;
+import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.ChangeRequest;
 import io.hadron.proto.wire.DelayedRequest;
 import io.hadron.proto.wire.DeleteRequest;

@@ -1,6 +1,5 @@
 package io.hadron.server.request;
 
-import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
@@ -8,6 +7,7 @@ import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.HeapNeed;
+import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;

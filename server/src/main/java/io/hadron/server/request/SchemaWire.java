@@ -1,9 +1,9 @@
 package io.hadron.server.request;
 
-import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.AppliedChange;
+import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.PlannedChange;
 import io.hadron.core.model.Kind;

@@ -1,8 +1,5 @@
 package io.hadron.storage.rocksdb;
 
-import java.util.stream.Stream;
-import java.util.Arrays;
-import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,12 +10,15 @@ import io.hadron.storage.MetadataStore;
 import io.hadron.storage.MetadataStoreException;
 import io.hadron.storage.StoreClosedException;
 import io.hadron.storage.memory.MemoryMetadataStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

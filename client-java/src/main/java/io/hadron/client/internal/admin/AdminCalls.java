@@ -1,7 +1,5 @@
 package io.hadron.client.internal.admin;
 
-import io.hadron.client.admin.SeekResult;
-import io.hadron.client.admin.SeekOptions;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.hadron.client.HadronException;
@@ -24,6 +22,8 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.Recovery;
+import io.hadron.client.admin.SeekOptions;
+import io.hadron.client.admin.SeekResult;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.admin.TransactionInfo;
 import io.hadron.client.admin.TransactionList;

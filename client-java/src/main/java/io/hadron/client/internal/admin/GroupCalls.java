@@ -1,12 +1,11 @@
 package io.hadron.client.internal.admin;
 
-import io.hadron.proto.wire.SeekReport;
-import io.hadron.client.admin.SeekResult;
-import io.hadron.client.admin.SeekOptions;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.SeekOptions;
+import io.hadron.client.admin.SeekResult;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Starts;
@@ -20,6 +19,7 @@ import io.hadron.proto.wire.GroupListRequest;
 import io.hadron.proto.wire.GroupListResponse;
 import io.hadron.proto.wire.GroupRequest;
 import io.hadron.proto.wire.GroupSeekRequest;
+import io.hadron.proto.wire.SeekReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,16 +1,15 @@
 package io.hadron.client.internal.publish;
 
-import java.util.function.Supplier;
-import io.hadron.client.internal.text.UriText;
-import io.hadron.client.internal.cluster.EventClock;
-import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.Event;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.Partitioner;
+import io.hadron.client.internal.cluster.EventClock;
+import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Notices;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.text.UriText;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordHeader;
@@ -22,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
