@@ -105,7 +105,7 @@ final class HistoryChecker {
                 acked.add(o);
                 holds.remove(o);
             }
-            case NACK -> {
+            case NACK, SPARE, RETURN -> {
                 holds.remove(o);
                 if (item.delayMs() > 0) {
                     notBefore.put(o, decidedMs + item.delayMs());
