@@ -33,7 +33,7 @@ class TornMetadataTest {
             node.kill();
             tear(log(node.data()));
             node.start();
-            assertThat(node.log()).contains("a power cut interrupted its write");
+            assertThat(node.log()).contains("as after a power cut during a sync");
             try (HadronClient client = HadronClient.connect(node.url())) {
                 assertThat(client.admin().get("Stream", "default", "orders")).hasSize(1);
                 Streams.apply(client, "kind: Stream\nmetadata: {name: more}\n");
