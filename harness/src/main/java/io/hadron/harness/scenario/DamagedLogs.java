@@ -159,7 +159,7 @@ final class DamagedLogs {
             }
             trial.expect(
                     node.log().contains("last partial written log entry")
-                            || node.log().contains("removed the incomplete entry"),
+                            || node.log().contains("removed the entries from"),
                     node.name() + " serves again and ignores the damage");
             trial.note(node.name() + " drops a last entry that it has not applied");
             stage.awaitServing();
