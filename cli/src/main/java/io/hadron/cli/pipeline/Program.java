@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Program implements AutoCloseable {
     /** After a signal, running programs get this long before they get SIGTERM. */
-    private static final long GRACE_SECONDS = 20;
+    public static final long GRACE_SECONDS = 20;
 
     /** The time that a command with programs needs for its stop. */
     public static final long STOP_SECONDS = GRACE_SECONDS + 15;
@@ -42,6 +42,7 @@ public final class Program implements AutoCloseable {
     private final ExecutorService input =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().daemon().name("program-in").factory());
+    private final Rest rest = new Rest();
     private final Thread output;
     private final Thread errors;
     private final AtomicInteger writes = new AtomicInteger();
@@ -54,7 +55,8 @@ public final class Program implements AutoCloseable {
      * @param say receives the lines of the program's standard error
      */
     public Program(String command, Consumer<String> say) throws IOException {
-        process = new ProcessBuilder("/bin/sh", "-c", command).start();
+        // A terminal sends Ctrl-C to the program too, which would end it without its grace.
+        process = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command).start();
         output = Thread.ofPlatform().daemon().name("program-out").start(this::readOutput);
         errors = Thread.ofPlatform().daemon().name("program-err").start(() -> readErrors(say));
     }
@@ -130,7 +132,7 @@ public final class Program implements AutoCloseable {
         Path reader = outputThread;
         return reader != null
                 && writes.get() == 0
-                && Rest.reached(process.pid(), reader)
+                && rest.reached(process.pid(), reader)
                 && lines.isEmpty();
     }
 

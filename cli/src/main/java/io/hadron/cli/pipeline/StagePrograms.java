@@ -13,6 +13,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -242,7 +244,10 @@ final class StagePrograms implements AutoCloseable {
         } catch (TimeoutException e) {
             say.accept("warning: the program does not end with its input, and is stopped");
         } finally {
-            all.forEach(this::end);
+            // One after another, the waits after SIGTERM would add up.
+            try (ExecutorService stops = Executors.newVirtualThreadPerTaskExecutor()) {
+                all.forEach(program -> stops.execute(() -> end(program)));
+            }
         }
     }
 }

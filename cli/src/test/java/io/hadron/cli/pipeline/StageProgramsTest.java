@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,50 @@ class StageProgramsTest {
                 "let n = 0; require('readline').createInterface({input: process.stdin}).on('line', () => { console.log(JSON.stringify({reject: '' + ++n})); if (n == 3) setTimeout(() => console.log('{}'), 200); })";
         assertThat(answers("/usr/bin/node -e \"" + script + "\"", 3))
                 .containsExactly("1", "2", "two");
+    }
+
+    @Test
+    void aLineOfADetachedProcessFailsItsOwnTask() throws IOException, InterruptedException {
+        String detaches = loop(ANSWER + "; if [ $n = 2 ]; then ( (sleep 0.2; echo {}) & ); fi");
+        assertThat(answers(detaches, 2)).containsExactly("1", "two");
+        assertThat(answers("(" + detaches + ") | cat", 2)).containsExactly("1", "two");
+    }
+
+    @Test
+    void aLineOfASleepingThreadFailsItsOwnTask() throws IOException, InterruptedException {
+        String command =
+                "'%s/bin/java' -Xint -cp '%s' '%s'"
+                        .formatted(
+                                System.getProperty("java.home"),
+                                ReadsAhead.class
+                                        .getProtectionDomain()
+                                        .getCodeSource()
+                                        .getLocation()
+                                        .getPath(),
+                                ReadsAhead.class.getName());
+        assertThat(answers(command, 3)).containsExactly("1", "2", "two");
+    }
+
+    /** Reads on one thread and prints on another. Its third task gets a late second line. */
+    static final class ReadsAhead {
+        public static void main(String[] arguments) {
+            try (ScheduledExecutorService printer = Executors.newScheduledThreadPool(1)) {
+                for (int n = 1; IO.readln() != null; n++) {
+                    String answer = "{\"reject\": \"" + n + "\"}";
+                    printer.execute(() -> IO.println(answer));
+                    if (n == 3) {
+                        var _ =
+                                printer.schedule(
+                                        () -> IO.println("{}"), 300, TimeUnit.MILLISECONDS);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void ctrlCDoesNotEndAProgram() throws IOException, InterruptedException {
+        assertThat(answers(loop("kill -INT $$; " + ANSWER), 1)).containsExactly("1");
     }
 
     @Test
