@@ -1,11 +1,9 @@
 package io.hadron.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
-import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicMessage;
@@ -91,11 +89,7 @@ class TopicsTest extends LocalTest {
         await().until(() -> closing.getState() == Thread.State.TIMED_WAITING);
         wake.countDown();
         closing.join();
-        assertThatThrownBy(queued::join)
-                .cause()
-                .isInstanceOfSatisfying(
-                        HadronException.class,
-                        e -> assertThat(e.code()).isEqualTo(ErrorCode.RESPONDER_LOST));
+        assertThat(queued.join().valueText()).isEqualTo("late");
     }
 
     @Test

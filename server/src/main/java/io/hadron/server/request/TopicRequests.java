@@ -117,6 +117,12 @@ final class TopicRequests {
         ByteBuffer record = SingleRecords.copy(request.payload());
         Session session = request.session();
         long correlation = request.correlation();
+        if (header.getReturned()) {
+            router.returned(session, header.getToken());
+            session.respond(
+                    Method.TOPIC_REPLY, correlation, TopicDone.getDefaultInstance(), List.of());
+            return;
+        }
         try {
             router.reply(
                     session,

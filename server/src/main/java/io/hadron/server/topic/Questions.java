@@ -104,8 +104,10 @@ final class Questions {
         } else if (!local.ask(token, request, timeoutMs)) {
             fail(
                     token,
-                    ErrorCode.OVERLOADED,
-                    "the responder of " + request.topic() + " has too many requests");
+                    local.isLeaving() ? ErrorCode.UNAVAILABLE : ErrorCode.OVERLOADED,
+                    "the responder of "
+                            + request.topic()
+                            + (local.isLeaving() ? " is closing" : " has too many requests"));
         }
     }
 
@@ -139,6 +141,15 @@ final class Questions {
             replying.add(responder);
         } else {
             confirmation.run();
+        }
+    }
+
+    /** Fails a request that no handler has seen, with an error that makes its client ask again. */
+    void returned(Session from, long token) {
+        Open asked = open.get(token);
+        Subscriber responder = asked == null ? null : asked.at.local();
+        if (asked != null && responder != null && responder.session().id() == from.id()) {
+            fail(token, ErrorCode.UNAVAILABLE, "the responder of " + asked.topic + " is closing");
         }
     }
 

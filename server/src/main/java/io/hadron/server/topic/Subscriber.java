@@ -26,11 +26,21 @@ public final class Subscriber {
     private long dropped;
     private @Nullable Runnable unconfirmed;
     private volatile boolean closed;
+    private volatile boolean leaving;
 
     Subscriber(Interest.Key key, ClientChannel channel, LongAdder droppedInAll) {
         this.key = key;
         this.channel = channel;
         this.droppedInAll = droppedInAll;
+    }
+
+    /** No message is pushed after this call, even if another thread has drawn the subscriber. */
+    synchronized void leave() {
+        leaving = true;
+    }
+
+    boolean isLeaving() {
+        return leaving;
     }
 
     void close() {
@@ -45,8 +55,13 @@ public final class Subscriber {
         return channel.session();
     }
 
-    /** Sends as many of the batches as the subscriber has room for. */
-    synchronized void push(List<Published> batches) {
+    /**
+     * Sends as many of the batches as the subscriber has room for. Returns false if it is leaving.
+     */
+    synchronized boolean push(List<Published> batches) {
+        if (leaving) {
+            return false;
+        }
         TopicPush.Builder header = TopicPush.newBuilder().setDropped(dropped);
         List<Payload> payload = new ArrayList<>(batches.size());
         boolean room = channel.session().pendingBytes() < WINDOW_BYTES;
@@ -67,6 +82,7 @@ public final class Subscriber {
         }
         dropped += lost;
         droppedInAll.add(lost);
+        return true;
     }
 
     /**
@@ -80,9 +96,10 @@ public final class Subscriber {
         unconfirmed = next;
     }
 
-    /** Sends a request. Returns false if the subscriber has no room for it. */
+    /** Sends a request. Returns false if the subscriber is leaving or has no room for it. */
     synchronized boolean ask(long token, Published request, int timeoutMs) {
-        if (credit < request.records().remaining()
+        if (leaving
+                || credit < request.records().remaining()
                 || channel.session().pendingBytes() >= WINDOW_BYTES) {
             return false;
         }

@@ -88,6 +88,7 @@ public final class TopicRouter {
     /** Sends nothing new to a subscriber. It may still reply to its requests. */
     public void drain(Subscriber subscriber) {
         table.remove(subscriber);
+        subscriber.leave();
     }
 
     public void unsubscribe(Subscriber subscriber) {
@@ -107,27 +108,7 @@ public final class TopicRouter {
             published.add(batch.count());
             round.route(batch);
         }
-        round.push();
-        AtomicInteger left = new AtomicInteger(round.remote.size() + 1);
-        Runnable step =
-                () -> {
-                    if (left.decrementAndGet() == 0) {
-                        then.run();
-                    }
-                };
-        round.remote.forEach((node, forNode) -> {
-            PeerFlow flow = flows.get(node);
-            if (flow == null) {
-                step.run();
-            }
-            if (flow == null || !flow.send(forNode, step)) {
-                forNode.forEach(batch ->
-                        droppedBetweenNodes.addAndGet(
-                                BatchView.of(batch.getRecords().asReadOnlyByteBuffer().slice(), 0)
-                                        .recordCount()));
-            }
-        });
-        step.run();
+        round.send(then);
     }
 
     /** Sends a request to one responder, and answers the client's request with the reply. */
@@ -161,9 +142,14 @@ public final class TopicRouter {
         questions.reply(from, token, record, error, confirmation);
     }
 
+    /** Takes back a request that a closing responder has not begun. */
+    public void returned(Session from, long token) {
+        questions.returned(from, token);
+    }
+
     /** The receivers of the batches of one request. Each gets its batches in one frame. */
     private final class Round {
-        final Map<Subscriber, List<Published>> local = new HashMap<>();
+        Map<Subscriber, List<Published>> local = new HashMap<>();
         final Map<NodeId, List<TopicBatch>> remote = new HashMap<>();
 
         void route(Published batch) {
@@ -209,13 +195,26 @@ public final class TopicRouter {
                 }
             }
             for (TopicInterest named : wire.getQueuesList()) {
-                Interest queue = table.get(Interest.Key.of(named));
-                Interest.Member member = queue == null ? null : Interest.draw(List.of(queue), true);
-                if (member != null && member.local() != null) {
-                    add(member.local(), batch);
-                } else {
-                    dropped.add(batch.count());
-                }
+                toQueue(Interest.Key.of(named), batch);
+            }
+        }
+
+        /**
+         * Prefers a member on this node. If the last one has just left, another node gets the
+         * batch.
+         */
+        private void toQueue(Interest.Key key, Published batch) {
+            Interest queue = table.get(key);
+            List<Interest> queues = queue == null ? List.of() : List.of(queue);
+            Interest.Member here = Interest.draw(queues, true);
+            Interest.Member member = here != null ? here : Interest.draw(queues, false);
+            if (member != null && member.local() != null) {
+                add(member.local(), batch);
+            } else if (member != null && member.node() != null) {
+                remote.computeIfAbsent(member.node(), _ -> new ArrayList<>())
+                        .add(wire(batch).addQueues(key.wire(0)).build());
+            } else {
+                dropped.add(batch.count());
             }
         }
 
@@ -229,8 +228,40 @@ public final class TopicRouter {
                     .setRecords(UnsafeByteOperations.unsafeWrap(batch.records()));
         }
 
-        void push() {
-            local.forEach(Subscriber::push);
+        void send(Runnable then) {
+            while (!local.isEmpty()) {
+                Map<Subscriber, List<Published>> drawn = local;
+                local = new HashMap<>();
+                drawn.forEach((subscriber, batches) -> {
+                    if (!subscriber.push(batches) && !subscriber.key.queue().isEmpty()) {
+                        batches.forEach(batch -> toQueue(subscriber.key, batch));
+                    }
+                });
+            }
+            AtomicInteger left = new AtomicInteger(remote.size() + 1);
+            Runnable step =
+                    () -> {
+                        if (left.decrementAndGet() == 0) {
+                            then.run();
+                        }
+                    };
+            remote.forEach((node, forNode) -> {
+                PeerFlow flow = flows.get(node);
+                if (flow == null) {
+                    step.run();
+                }
+                if (flow == null || !flow.send(forNode, step)) {
+                    forNode.forEach(batch ->
+                            droppedBetweenNodes.addAndGet(
+                                    BatchView.of(
+                                                    batch.getRecords()
+                                                            .asReadOnlyByteBuffer()
+                                                            .slice(),
+                                                    0)
+                                            .recordCount()));
+                }
+            });
+            step.run();
         }
     }
 
@@ -257,7 +288,7 @@ public final class TopicRouter {
             case BATCHES -> {
                 Round round = new Round();
                 news.getBatches().getBatchesList().forEach(round::route);
-                round.push();
+                round.send(() -> {});
                 peers.send(
                         from,
                         TopicNews.newBuilder()

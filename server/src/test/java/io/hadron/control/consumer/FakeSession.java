@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A client that reads everything at once and remembers it. */
 public final class FakeSession implements Session {
     final Map<Long, MessageLite> answers = new ConcurrentHashMap<>();
-    final Map<Long, Failure> failures = new ConcurrentHashMap<>();
+    public final Map<Long, Failure> failures = new ConcurrentHashMap<>();
     public final List<MessageLite> pushes = new CopyOnWriteArrayList<>();
     final AtomicInteger endedChannels = new AtomicInteger();
 

@@ -94,6 +94,21 @@ public final class Calls {
     }
 
     /**
+     * Runs a close as if the thread had not been interrupted before. That interrupt is usually the
+     * reason for the close; only a further one cuts the close short.
+     */
+    public static void despiteInterrupt(Runnable close) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            close.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /**
      * Waits for the end of a subscription. Returns false if the time is over first.
      *
      * @throws HadronException if the subscription has failed

@@ -5,6 +5,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.HandlerOwner;
 import io.hadron.client.internal.cluster.HandlerWatch;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Reports;
@@ -15,9 +16,12 @@ import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.client.internal.net.SingleRecords;
 import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.TopicDone;
 import io.hadron.proto.wire.TopicOpenRequest;
+import io.hadron.proto.wire.TopicPublishRequest;
 import io.hadron.proto.wire.TopicPush;
 import io.hadron.proto.wire.TopicReplyRequest;
 import java.nio.ByteBuffer;
@@ -31,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +43,13 @@ import org.jspecify.annotations.Nullable;
  * A subscription or a responder. It subscribes again when its connection ends, and runs its handler
  * on a thread of its own.
  */
-final class TopicSubscription implements Subscription {
+final class TopicSubscription implements Subscription, HandlerOwner {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FOREVER = Duration.ofDays(10_000);
     private static final long HANDLER_SECONDS = 60;
+
+    /** The time for the buffer of a closing subscriber without a queue. It may be far behind. */
+    private static final long SUBSCRIBER_SECONDS = 2;
 
     /** Handled bytes are returned to the node in portions of this size. */
     private static final int CREDIT_BYTES = 256 << 10;
@@ -54,9 +62,12 @@ final class TopicSubscription implements Subscription {
     private final Reports reports = new Reports(null);
     private final ExecutorService handler;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<Void> gone = new CompletableFuture<>();
+    private final AtomicLong skipped = new AtomicLong();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final HandlerWatch watch;
     private volatile @Nullable Thread handling;
+    private volatile @Nullable Thread closer;
 
     /** Whether buffered messages are skipped. */
     private volatile boolean dropping;
@@ -170,13 +181,33 @@ final class TopicSubscription implements Subscription {
             for (int i = 0; i < push.getTopicsCount(); i++) {
                 batches.add(SingleRecords.next(payload));
             }
+            Buffered buffered = new Buffered(this, push, batches, System.nanoTime());
             try {
-                long arrivedNanos = System.nanoTime();
-                handler.execute(() -> handle(push, batches, arrivedNanos));
+                handler.execute(buffered);
             } catch (RejectedExecutionException e) {
-                // The subscription is closing. Its end fails the requests that it has not answered.
-                return;
+                buffered.skip(); // an older node sends until the channel closes
             }
+        }
+
+        /** Gives a request back, or counts lost messages. Any thread. */
+        void skip(long token, int messages) {
+            if (token == 0) {
+                skipped.addAndGet(messages);
+            } else {
+                reply(
+                        TopicReplyRequest.newBuilder()
+                                .setToken(token)
+                                .setReturned(true)
+                                .setError("it was closed before it began the request"),
+                        List.of());
+            }
+        }
+
+        private void reply(TopicReplyRequest.Builder header, List<ByteBuffer> payload) {
+            lane.loop()
+                    .execute(() ->
+                            connection.request(
+                                    Method.TOPIC_REPLY, header.build(), payload, TIMEOUT, IGNORED));
         }
 
         private void handle(TopicPush push, List<ByteBuffer> batches, long arrivedNanos) {
@@ -186,7 +217,7 @@ final class TopicSubscription implements Subscription {
                                     > TimeUnit.MILLISECONDS.toNanos(push.getTimeoutMs());
             handling = Thread.currentThread();
             lost(push.getDropped());
-            for (int i = 0; i < batches.size() && !dropping; i++) {
+            for (int i = 0; i < batches.size(); i++) {
                 // The handler may use this thread's reader, so all records are read first.
                 List<TopicMessage> messages = new ArrayList<>();
                 for (BatchReader reader = SingleRecords.open(batches.get(i));
@@ -194,8 +225,12 @@ final class TopicSubscription implements Subscription {
                         dropped = 0) {
                     messages.add(new ArrivedMessage(push.getTopics(i), reader.record(), dropped));
                 }
-                for (int j = 0; j < messages.size() && !expired && !dropping; j++) {
-                    handle(messages.get(j), push.getToken());
+                for (int j = 0; j < messages.size() && !expired; j++) {
+                    if (dropping) {
+                        skip(push.getToken(), 1);
+                    } else {
+                        handle(messages.get(j), push.getToken());
+                    }
                 }
                 handledBytes += batches.get(i).remaining();
             }
@@ -228,15 +263,22 @@ final class TopicSubscription implements Subscription {
             }
             watch.handles(0, null);
             if (token != 0) {
-                lane.loop()
-                        .execute(() ->
-                                connection.request(
-                                        Method.TOPIC_REPLY,
-                                        header.build(),
-                                        payload,
-                                        TIMEOUT,
-                                        IGNORED));
+                reply(header, payload);
             }
+        }
+    }
+
+    private record Buffered(
+            Listening from, TopicPush push, List<ByteBuffer> batches, long arrivedNanos)
+            implements Runnable {
+        @Override
+        public void run() {
+            from.handle(push, batches, arrivedNanos);
+        }
+
+        void skip() {
+            batches.forEach(batch ->
+                    from.skip(push.getToken(), BatchView.of(batch.slice(), 0).recordCount()));
         }
     }
 
@@ -296,43 +338,79 @@ final class TopicSubscription implements Subscription {
     }
 
     @Override
+    public boolean isInHandler() {
+        return Thread.currentThread().equals(handling);
+    }
+
+    @Override
     public void close() {
-        if (!closed.compareAndSet(false, true)) {
+        boolean mayWait = !lane.onClientThread() && !isInHandler();
+        if (isInHandler()) {
+            dropping = true; // the handler wants no further call
+        }
+        if (closed.getAndSet(true)) {
+            if (mayWait && !Thread.currentThread().equals(closer)) {
+                Calls.await(gone);
+            }
             return;
         }
-        // A queue member's buffer would be lost in silence. Requesters hear of dropped requests.
-        boolean inHandler = Thread.currentThread().equals(handling);
-        dropping = inHandler || request.getQueue().isEmpty() || request.getResponds();
-        if (lane.onClientThread() || inHandler) {
-            new Thread(this::shutDown, "hadron-topic-close").start();
+        CompletableFuture<?> drained =
+                CompletableFuture.supplyAsync(this::drain, lane.loop()).thenCompose(done -> done);
+        if (mayWait) {
+            Calls.despiteInterrupt(() -> shutDown(drained));
         } else {
-            shutDown();
+            new Thread(() -> shutDown(drained), "hadron-topic-close").start();
         }
     }
 
-    /** Asks the node to send nothing new. Older nodes go on until the channel closes. */
-    private void drain() {
-        if (current != null) {
-            current.connection.credit(current.channel, -1);
+    /** Asks the node to send nothing new. The future completes after its last message. */
+    private CompletableFuture<Boolean> drain() {
+        Listening listening = current;
+        if (listening == null) {
+            return CompletableFuture.completedFuture(true);
         }
+        listening.connection.credit(listening.channel, -1);
+        // An empty publish has no effect, and its answer follows the messages that are under way.
+        return Calls.send(
+                        listening.connection,
+                        Method.TOPIC_PUBLISH,
+                        TopicPublishRequest.getDefaultInstance(),
+                        TopicDone.parser(),
+                        TIMEOUT)
+                .handle((done, failure) -> true);
     }
 
-    private void shutDown() {
-        lane.loop().execute(this::drain);
-        handler.shutdown();
+    private void shutDown(CompletableFuture<?> drained) {
+        closer = Thread.currentThread();
+        boolean shares = request.getResponds() || !request.getQueue().isEmpty();
+        boolean unwanted = dropping && !shares;
         try {
+            Calls.await(drained);
+            handler.shutdown();
+            if (!shares && !handler.awaitTermination(SUBSCRIBER_SECONDS, TimeUnit.SECONDS)) {
+                dropping = true;
+            }
             if (!handler.awaitTermination(HANDLER_SECONDS, TimeUnit.SECONDS)) {
                 dropping = true;
-                handler.shutdownNow();
+                handler.shutdownNow().forEach(buffered -> ((Buffered) buffered).skip());
                 lane.notices()
                         .tell(
                                 "the handler of "
                                         + request.getPattern()
-                                        + " is still busy at the close; its buffered messages are lost");
+                                        + " is still busy at the close, and is interrupted");
             }
             Calls.await(
                     CompletableFuture.supplyAsync(this::leave, lane.loop())
                             .thenCompose(left -> left));
+            if (skipped.get() > 0 && !unwanted) {
+                lane.notices()
+                        .tell(
+                                "the subscription to "
+                                        + request.getPattern()
+                                        + " was closed with "
+                                        + skipped
+                                        + " unhandled messages, which are lost");
+            }
         } catch (InterruptedException e) {
             dropping = true;
             Thread.currentThread().interrupt();
@@ -340,6 +418,7 @@ final class TopicSubscription implements Subscription {
         } finally {
             ended.complete(null);
             onClose.accept(this);
+            gone.complete(null);
         }
     }
 }

@@ -1,0 +1,87 @@
+package io.hadron.server.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.control.consumer.FakeSession;
+import io.hadron.control.session.ClientChannel;
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.NodeId;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.wire.TopicOpenRequest;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+class TopicRouterTest {
+    private final Queue<Runnable> network = new ArrayDeque<>();
+    private final List<TopicRouter> routers = List.of(router(1), router(2));
+
+    private TopicRouter router(int id) {
+        NodeId self = new NodeId(id);
+        return new TopicRouter(
+                new TopicPeers(
+                        self,
+                        MetadataState::genesis,
+                        (to, message) ->
+                                network.add(() ->
+                                        routers.get(to.value() - 1)
+                                                .received(self, message.getTopic()))));
+    }
+
+    private void deliver() {
+        while (!network.isEmpty()) {
+            network.remove().run();
+        }
+    }
+
+    private static Subscriber join(TopicRouter router, FakeSession session) {
+        return router.subscribe(
+                new ClientChannel(session, 1, () -> {}),
+                TopicOpenRequest.newBuilder().setPattern("mails").setQueue("senders").build());
+    }
+
+    @Test
+    void aMessageOnItsWayToALeavingMemberGoesToAnotherNode() {
+        TopicRouter first = routers.getFirst();
+        TopicRouter second = routers.getLast();
+        first.peerChanged(new NodeId(2), true);
+        second.peerChanged(new NodeId(1), true);
+        Subscriber leaving = join(second, new FakeSession());
+        deliver();
+        FakeSession next = new FakeSession();
+        first.publish(
+                List.of(
+                        new Published(
+                                "mails", BatchBuilder.single(1, null, new byte[1], List.of()))),
+                () -> {});
+        Runnable message = network.remove();
+        join(first, next);
+        network.add(message); // as if the publisher's node had drawn from both members
+        second.drain(leaving);
+        deliver();
+        assertThat(next.pushes).hasSize(1);
+        assertThat(second.dropped()).isZero();
+    }
+
+    @Test
+    void aRequestFailsAtOnceWhenItsResponderIsLost() {
+        TopicRouter router = routers.getFirst();
+        FakeSession asker = new FakeSession();
+        Subscriber responder =
+                router.subscribe(
+                        new ClientChannel(new FakeSession(), 1, () -> {}),
+                        TopicOpenRequest.newBuilder()
+                                .setPattern("price")
+                                .setResponds(true)
+                                .build());
+        router.ask(
+                asker,
+                7,
+                new Published("price", BatchBuilder.single(1, null, null, List.of())),
+                60_000);
+        router.unsubscribe(responder);
+        assertThat(asker.failures.get(7L).getCode()).isEqualTo(ErrorCode.RESPONDER_LOST.number());
+    }
+}
