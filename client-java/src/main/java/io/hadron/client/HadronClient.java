@@ -160,7 +160,8 @@ public interface HadronClient extends AutoCloseable {
      *
      * <p>Before the call returns, publishers send their buffered records, handlers finish, and
      * unsettled messages return to their groups. On a thread of the client, the call returns at
-     * once and closing continues in the background.
+     * once and closing continues in the background. In a handler of this client, it does so after
+     * the publishers have sent their records.
      */
     @Override
     void close();

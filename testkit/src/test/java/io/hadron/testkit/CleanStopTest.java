@@ -7,11 +7,19 @@ import io.hadron.client.Consumer;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Outcome;
+import io.hadron.client.Publisher;
+import io.hadron.client.Receipt;
 import io.hadron.client.Subscription;
+import io.hadron.client.TopicHandler;
+import io.hadron.client.TopicMessage;
+import io.hadron.client.Topics;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CleanStopTest extends LocalTest {
@@ -71,5 +79,106 @@ class CleanStopTest extends LocalTest {
         wake.countDown();
         closing.join();
         assertThat(handled).containsExactly("a", "b");
+    }
+
+    private static Event text(String value) {
+        return Event.record(null, value);
+    }
+
+    private static void awaitBlocked(Thread thread) {
+        await().until(() -> thread.getState() != Thread.State.RUNNABLE);
+    }
+
+    @Test
+    void aResponderThatClosesItselfPassesItsBufferOn() {
+        Topics topics = hadron.topics();
+        CompletableFuture<Subscription> self = new CompletableFuture<>();
+        Subscription old =
+                topics.respond(
+                        "price",
+                        _ -> {
+                            self.join().close();
+                            return text("old");
+                        });
+        List<CompletableFuture<TopicMessage>> replies =
+                Stream.generate(() -> topics.requestAsync("price", text(""), Duration.ofMinutes(1)))
+                        .limit(3)
+                        .toList();
+        topics.respond("price", _ -> text("new"));
+        self.complete(old);
+        assertThat(replies.stream().map(reply -> reply.join().valueText()))
+                .containsExactly("old", "new", "new");
+    }
+
+    @Test
+    void aQueueLosesNothingWhileItsMembersAreReplaced() {
+        AtomicInteger handled = new AtomicInteger();
+        TopicHandler count = _ -> handled.incrementAndGet();
+        hadron.topics().subscribe("mails", "senders", count);
+        for (int round = 0; round < 20; round++) {
+            Subscription member = hadron.topics().subscribe("mails", "senders", count);
+            for (int i = 0; i < 100; i++) {
+                hadron.topics().publish("mails", text("v"));
+            }
+            member.close();
+        }
+        await().untilAsserted(() -> assertThat(handled).hasValue(2_000));
+    }
+
+    @Test
+    void everyCloseWaitsForAHandlerThatStillPublishes() throws InterruptedException {
+        publish("k", "v");
+        CountDownLatch busy = new CountDownLatch(1);
+        HadronClient client = HadronClient.builder(hadron.url()).connect();
+        client.subscription("in")
+                .group("g")
+                .createGroup()
+                .handle(_ -> {
+                    busy.countDown();
+                    wake.await();
+                    client.publisher("out").publish(text("result"));
+                    return Outcome.ack();
+                });
+        busy.await();
+        Thread interrupted =
+                Thread.ofPlatform()
+                        .start(() -> {
+                            Thread.currentThread().interrupt();
+                            client.close();
+                        });
+        awaitBlocked(interrupted);
+        Thread second = Thread.ofPlatform().start(client::close);
+        awaitBlocked(second);
+        boolean waited = second.isAlive();
+        wake.countDown();
+        second.join();
+        assertThat(waited).isTrue();
+        assertThat(values("out")).containsExactly("result");
+        assertThat(hadron.admin().group("g").lag()).isZero();
+    }
+
+    @Test
+    void aHandlerThatClosesItsClientStillReplies() {
+        try (HadronClient client = HadronClient.builder(hadron.url()).connect()) {
+            client.topics()
+                    .respond(
+                            "quit",
+                            _ -> {
+                                client.close();
+                                return text("bye");
+                            });
+            assertThat(hadron.topics().request("quit", text("")).valueText()).isEqualTo("bye");
+        }
+    }
+
+    @Test
+    void anInterruptedThreadSendsItsRecordsAtTheClose() {
+        CompletableFuture<Receipt> receipt;
+        try (Publisher publisher = hadron.publisher("out")) {
+            receipt = publisher.publishAsync(text("v"));
+            Thread.currentThread().interrupt();
+        }
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(receipt).isCompleted();
     }
 }

@@ -9,7 +9,6 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StageBuilder;
-import io.hadron.client.StageWorker;
 import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
 import io.hadron.client.Topics;
@@ -19,9 +18,9 @@ import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.HandlerOwner;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
-import io.hadron.client.internal.cluster.Workers;
 import io.hadron.client.internal.consume.ReadRequest;
 import io.hadron.client.internal.consume.SubscriptionRequest;
 import io.hadron.client.internal.net.Connector;
@@ -43,7 +42,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,13 @@ public final class ClientRuntime implements HadronClient {
     private final AtomicInteger nextLane = new AtomicInteger();
     private final Set<AutoCloseable> open = Collections.synchronizedSet(new LinkedHashSet<>());
     private final TopicCalls topics;
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** These threads call error listeners, which may close the client again. */
+    private final Set<Thread> closers = ConcurrentHashMap.newKeySet();
+
+    /** Set when the handlers have finished. Until then they may open publishers and readers. */
     private volatile boolean closed;
 
     private ClientRuntime(EventLoopGroup loops, List<Lane> lanes) {
@@ -195,68 +203,92 @@ public final class ClientRuntime implements HadronClient {
 
     @Override
     public void close() {
-        if (closed) {
-            return;
-        }
-        closed = true;
-        if (lanes.get(0).onClientThread()) {
-            // Closing needs this event loop, so it must not block here.
-            new Thread(this::closeAll, "hadron-client-close").start();
+        List<AutoCloseable> own =
+                parts().stream()
+                        .filter(part -> part instanceof HandlerOwner owner && owner.isInHandler())
+                        .toList();
+        // Closing needs the event loop, and waits for the handlers.
+        boolean mayWait = !lanes.get(0).onClientThread() && own.isEmpty();
+        if (closing.getAndSet(true)) {
+            if (mayWait && !closers.contains(Thread.currentThread())) {
+                Calls.await(ended);
+            }
+        } else if (mayWait) {
+            Calls.despiteInterrupt(this::shutDown);
         } else {
+            own.forEach(ClientRuntime::closePart);
+            Thread closer = new Thread(this::shutDown, "hadron-client-close");
+            closer.setDaemon(false);
+            closer.start();
+            if (!own.isEmpty()) {
+                flush(); // the handler may end the process next
+            }
+        }
+    }
+
+    private void flush() {
+        for (AutoCloseable part : parts()) {
+            if (part instanceof Publisher publisher) {
+                closePart(publisher::flush);
+            }
+        }
+        closePart(topics::flush);
+    }
+
+    private List<AutoCloseable> parts() {
+        synchronized (open) {
+            return new ArrayList<>(open);
+        }
+    }
+
+    private void shutDown() {
+        closers.add(Thread.currentThread());
+        try {
             closeAll();
+        } finally {
+            ended.complete(null);
         }
     }
 
     private void closeAll() {
         // A commit needs the consumers whose messages it acks.
         transactions.forEach(Transactions::awaitCommits);
-
-        List<AutoCloseable> parts;
-        synchronized (open) {
-            parts = new ArrayList<>(open);
-        }
-        // Close consumers first: their handlers may still publish.
+        closeTogether(parts().stream().filter(Subscription.class::isInstance).toList());
+        closed = true;
+        List<AutoCloseable> parts = parts();
         Collections.reverse(parts);
         parts.sort((a, b) -> Boolean.compare(a instanceof Publisher, b instanceof Publisher));
-        // Another thread would wait for the handler that is closing the client.
-        if (!Workers.onWorker()) {
-            closeTogether(parts.stream().filter(ClientRuntime::hasHandlers).toList());
-            parts.removeIf(ClientRuntime::hasHandlers);
-        }
         parts.forEach(ClientRuntime::closePart);
         try {
             topics.close();
         } catch (HadronException e) {
             LOG.warn("failed to send the last topic messages", e);
         }
-        List<CompletableFuture<Void>> closing = new ArrayList<>();
+        List<CompletableFuture<Void>> lanesClosed = new ArrayList<>();
         for (Transactions each : transactions) {
             each.awaitCommits();
             Lane lane = each.lane();
             lane.loop().execute(each::close);
-            closing.add(CompletableFuture.runAsync(lane::close, lane.loop()));
+            lanesClosed.add(CompletableFuture.runAsync(lane::close, lane.loop()));
         }
-        Calls.await(CompletableFuture.allOf(closing.toArray(new CompletableFuture<?>[0])));
+        Calls.await(CompletableFuture.allOf(lanesClosed.toArray(new CompletableFuture<?>[0])));
         loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS);
     }
 
-    private static boolean hasHandlers(AutoCloseable part) {
-        return part instanceof Subscription || part instanceof StageWorker;
-    }
-
     /** No part takes new work while another waits for its handlers. */
-    private static void closeTogether(List<AutoCloseable> parts) {
-        List<Thread> closers =
+    private void closeTogether(List<AutoCloseable> parts) {
+        List<Thread> threads =
                 parts.stream()
                         .map(part -> new Thread(() -> closePart(part), "hadron-client-close"))
                         .toList();
-        closers.forEach(Thread::start);
+        closers.addAll(threads);
+        threads.forEach(Thread::start);
         try {
-            for (Thread closer : closers) {
-                closer.join();
+            for (Thread thread : threads) {
+                thread.join();
             }
         } catch (InterruptedException e) {
-            closers.forEach(Thread::interrupt);
+            threads.forEach(Thread::interrupt);
             Thread.currentThread().interrupt();
         }
     }

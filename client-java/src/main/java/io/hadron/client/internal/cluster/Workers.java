@@ -11,14 +11,7 @@ public final class Workers {
     private static final int MAX_PLATFORM = 32;
     private static final @Nullable ThreadFactory VIRTUAL = virtual();
 
-    private static final ThreadLocal<Boolean> ON_WORKER = ThreadLocal.withInitial(() -> false);
-
     private Workers() {}
-
-    /** Returns whether the calling thread runs handlers. */
-    public static boolean onWorker() {
-        return ON_WORKER.get();
-    }
 
     /** Returns the default number of parallel handlers. */
     public static int defaultParallelism(int maxInFlight) {
@@ -27,12 +20,7 @@ public final class Workers {
 
     public static ThreadFactory threads(String name) {
         AtomicInteger next = new AtomicInteger();
-        return task -> {
-            Runnable action =
-                    () -> {
-                        ON_WORKER.set(true);
-                        task.run();
-                    };
+        return action -> {
             Thread thread = VIRTUAL == null ? new Thread(action) : VIRTUAL.newThread(action);
             thread.setName(name + "-" + next.incrementAndGet());
             if (VIRTUAL == null) {

@@ -6,6 +6,7 @@ import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
+import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.Wait;
@@ -224,13 +225,21 @@ final class GroupConsumer implements Consumer {
     @Override
     public void close() {
         if (closing) {
+            if (!lane.onClientThread()) {
+                // The caller may close the connection next, which the last acks still need.
+                ended.exceptionally(failure -> null)
+                        .completeOnTimeout(null, 2 * CLOSE_SECONDS, TimeUnit.SECONDS)
+                        .join();
+            }
             return;
         }
         closing = true;
         inbox.end(closed());
         if (!lane.onClientThread()) {
-            onAllChannels(DeliveryChannel::whenSettled);
-            onAllChannels((channel, done) -> channel.close(Duration.ofSeconds(5), done));
+            Calls.despiteInterrupt(() -> {
+                onAllChannels(DeliveryChannel::whenSettled);
+                onAllChannels((channel, done) -> channel.close(Duration.ofSeconds(5), done));
+            });
         } else {
             lane.loop()
                     .execute(() ->

@@ -6,6 +6,7 @@ import io.hadron.client.Handler;
 import io.hadron.client.Outcome;
 import io.hadron.client.Subscription;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.HandlerOwner;
 import io.hadron.client.internal.cluster.HandlerWatch;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Workers;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Runs threads that poll a consumer and pass each delivery to the handler. */
-final class HandlerSubscription implements Subscription {
+final class HandlerSubscription implements Subscription, HandlerOwner {
     private static final long CLOSE_SECONDS = 60;
     private static final long LONGEST_PAUSE_MS = 2_000;
     private static final Duration STEP = Duration.ofMinutes(10);
@@ -197,14 +198,19 @@ final class HandlerSubscription implements Subscription {
     }
 
     @Override
+    public boolean isInHandler() {
+        return workerThreads.contains(Thread.currentThread());
+    }
+
+    @Override
     public void close() {
         stopping = true;
         consumer.stopTaking();
-        if (consumer.lane().onClientThread() || workerThreads.contains(Thread.currentThread())) {
+        if (consumer.lane().onClientThread() || isInHandler()) {
             // Running handlers may need this thread.
             new Thread(this::leave, "hadron-subscription-close").start();
         } else {
-            leave();
+            Calls.despiteInterrupt(this::leave);
         }
     }
 

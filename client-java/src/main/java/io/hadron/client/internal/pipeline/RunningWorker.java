@@ -5,6 +5,7 @@ import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageWorker;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.HandlerOwner;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.cluster.Wait;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a channel to each partition of a pipeline's input, and runs the handler for their tasks.
  * Fields without a note belong to the event loop.
  */
-final class RunningWorker implements StageWorker {
+final class RunningWorker implements StageWorker, HandlerOwner {
     private static final long REFRESH_MS = 30_000;
     private static final long ABSENT_MS = 1_000;
     private static final long HANDLERS_SECONDS = 60;
@@ -321,6 +322,11 @@ final class RunningWorker implements StageWorker {
     }
 
     @Override
+    public boolean isInHandler() {
+        return inHandler.get();
+    }
+
+    @Override
     public void close() {
         boolean mayWait = !lane.onClientThread() && !inHandler.get();
         if (!closing.compareAndSet(false, true)) {
@@ -328,7 +334,7 @@ final class RunningWorker implements StageWorker {
                 Calls.await(ended);
             }
         } else if (mayWait) {
-            shutDown(false);
+            Calls.despiteInterrupt(() -> shutDown(false));
         } else {
             boolean patient = inHandler.get();
             new Thread(() -> shutDown(patient), "hadron-stage-close").start();

@@ -284,7 +284,7 @@ public final class StreamPublisher implements Publisher {
                     });
         }
         if (!loop.lane().onClientThread()) {
-            awaitEnd();
+            Calls.despiteInterrupt(this::awaitEnd);
         }
     }
 
