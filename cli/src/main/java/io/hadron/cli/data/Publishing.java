@@ -7,6 +7,7 @@ import io.hadron.cli.output.Progress;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
@@ -62,8 +63,9 @@ final class Publishing {
 
     int run() throws IOException, InterruptedException {
         long start = System.nanoTime();
-        try (progress) {
-            send();
+        try (progress;
+                LastStep last = new LastStep(this::stop, session::say)) {
+            send(last);
             publisher.flush();
             while (!queue.isEmpty()) {
                 report(queue.take());
@@ -81,9 +83,23 @@ final class Publishing {
         return ExitCode.OK;
     }
 
-    private void send() throws IOException, InterruptedException {
+    private void stop() throws InterruptedException {
+        drain(true);
+        progress.close();
+        if (!quiet) {
+            receipts.close();
+        }
+        if (failure != null) {
+            session.say(failure.text());
+        }
+        session.say("Stopped: " + unpublished.advice(next) + ".");
+    }
+
+    private void send(LastStep last) throws IOException, InterruptedException {
         try {
-            for (Event event = source.next(); event != null; event = source.next()) {
+            for (Event event = last.outside(source::next);
+                    event != null;
+                    event = last.outside(source::next)) {
                 consumed = source.consumed();
                 next = source.position() + 1;
                 if (!publish(event, source.position())) {

@@ -12,9 +12,11 @@ import io.hadron.cli.pipeline.Program;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.Event;
+import io.hadron.client.Responder;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicHandler;
 import io.hadron.client.TopicMessage;
@@ -30,7 +32,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -165,10 +169,14 @@ public final class TopicCommand {
             long count = values.size();
             values.forEach(value -> topics.publish(topic, content.event(utf8(value))));
             if (values.isEmpty()) {
-                try (LineReader lines =
-                        new LineReader(
-                                new TextStream(session.env().in()), TopicNames.MAX_BATCH_BYTES)) {
-                    for (byte[] line = lines.next(); line != null; line = lines.next()) {
+                try (LastStep last = new LastStep(topics::flush, session::say);
+                        LineReader lines =
+                                new LineReader(
+                                        new TextStream(session.env().in()),
+                                        TopicNames.MAX_BATCH_BYTES)) {
+                    for (byte[] line = last.outside(lines::next);
+                            line != null;
+                            line = last.outside(lines::next)) {
                         if (line.length > 0) {
                             topics.publish(topic, content.event(line));
                             count++;
@@ -227,6 +235,7 @@ public final class TopicCommand {
                     RowStream rows =
                             session.output().stream(
                                     node -> node.path("topic").asText() + "  " + value(node))) {
+                CompletableFuture<Subscription> started = new CompletableFuture<>();
                 TopicHandler print =
                         message -> {
                             try {
@@ -238,11 +247,15 @@ public final class TopicCommand {
                                 failure.set(e);
                                 seen.set(count);
                             }
+                            if (seen.get() >= count) {
+                                started.join().close();
+                            }
                         };
                 try (Subscription subscription =
                         queue == null
                                 ? topics.subscribe(pattern, print)
                                 : topics.subscribe(pattern, queue, print)) {
+                    started.complete(subscription);
                     session.say("Listening on " + pattern + ". Ctrl-C ends.");
                     code = follow(session, stop, subscription, seen, count);
                 }
@@ -322,27 +335,34 @@ public final class TopicCommand {
             }
             AtomicLong seen = new AtomicLong();
             Set<Program> running = ConcurrentHashMap.newKeySet();
+            CompletableFuture<Subscription> started = new CompletableFuture<>();
+            CompletableFuture<Boolean> overdue = new CompletableFuture<>();
+            Responder responder =
+                    request -> {
+                        boolean last = seen.incrementAndGet() >= count;
+                        try {
+                            return content.event(
+                                    command != null
+                                            ? execute(session, command, request, running)
+                                            : value != null ? utf8(value) : request.value());
+                        } finally {
+                            if (last || overdue.isDone()) {
+                                started.join()
+                                        .close(); // other responders get the buffered requests
+                            }
+                        }
+                    };
             try (StopSignal stop = new StopSignal(Program.STOP_SECONDS);
                     Subscription subscription =
-                            session.client()
-                                    .topics()
-                                    .respond(
-                                            pattern,
-                                            request -> {
-                                                seen.incrementAndGet();
-                                                return content.event(
-                                                        command != null
-                                                                ? execute(
-                                                                        session, command, request,
-                                                                        running)
-                                                                : value != null
-                                                                        ? utf8(value)
-                                                                        : request.value());
-                                            })) {
+                            session.client().topics().respond(pattern, responder)) {
+                started.complete(subscription);
                 session.say("Answering requests on " + pattern + ". Ctrl-C ends.");
                 int code = follow(session, stop, subscription, seen, count);
                 if (stop.stopped() && command != null) {
                     Program.stopSoon(running, session::say);
+                    var _ =
+                            overdue.completeOnTimeout(
+                                    true, Program.GRACE_SECONDS / 2, TimeUnit.SECONDS);
                 }
                 return code;
             }
