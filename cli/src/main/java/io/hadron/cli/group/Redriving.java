@@ -15,6 +15,7 @@ import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class Redriving {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int BATCH = 100;
+    private static final int MAX_HEADERS = 1_000;
     private static final String PREFIX = "redrive.";
 
     /** A letter that is kept is delivered again after this time, to this redrive or a later one. */
@@ -200,13 +202,43 @@ final class Redriving {
                             stream, nameOf(letter), DeadLetters.originalTimestamp(letter))) {
                 return null;
             }
-            return publishers
-                    .computeIfAbsent(stream, session.client()::publisher)
-                    .publishAsync(event(letter, whole));
+            return publishFitting(
+                    publishers.computeIfAbsent(stream, session.client()::publisher), letter, whole);
         } catch (HadronException.NotFound e) {
             goneStreams.put(stream, e.fault().message());
             throw e;
         }
+    }
+
+    /** An original that fills a limit of its stream has no room for Hadron's own headers. */
+    private CompletableFuture<Receipt> publishFitting(
+            Publisher publisher, Delivery letter, Message whole) {
+        Event marked = event(letter, whole);
+        if (marked.headers().size() <= MAX_HEADERS) {
+            CompletableFuture<Receipt> receipt = publisher.publishAsync(marked);
+            if (!isTooLarge(receipt)) {
+                return receipt;
+            }
+        }
+        CompletableFuture<Receipt> bare =
+                publisher.publishAsync(
+                        marked.withoutHeader(DeadLetters.REDRIVEN_FROM)
+                                .withoutHeader(ReservedHeaders.INSTANCE)
+                                .withoutHeader(ReservedHeaders.HOPS));
+        if (!isTooLarge(bare)) {
+            session.say(
+                    nameOf(letter)
+                            + " has no room for the header "
+                            + DeadLetters.REDRIVEN_FROM
+                            + ", and is sent without it");
+        }
+        return bare;
+    }
+
+    private static boolean isTooLarge(CompletableFuture<Receipt> receipt) {
+        return receipt.isCompletedExceptionally()
+                && receipt.exceptionNow() instanceof HadronException refusal
+                && refusal.code() == ErrorCode.RECORD_TOO_LARGE;
     }
 
     private boolean isOutTable(String stream) {
@@ -222,7 +254,11 @@ final class Redriving {
     private void keep(Delivery letter, HadronException why) {
         letter.nack(ASIDE);
         if (kept.put(nameOf(letter), why.fault().message()) == null) {
-            session.say("kept " + nameOf(letter) + ": " + why.fault().message());
+            String advice =
+                    why.code() == ErrorCode.RECORD_TOO_LARGE
+                            ? "; raise the stream's maxRecordSize, or choose another stream with --to"
+                            : "";
+            session.say("kept " + nameOf(letter) + ": " + why.fault().message() + advice);
         }
     }
 

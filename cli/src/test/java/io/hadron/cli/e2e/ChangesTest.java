@@ -96,6 +96,35 @@ class ChangesTest {
     }
 
     @Test
+    void lettersThatFillTheLimitsOfTheirStreamAreRedriven() {
+        apply("Stream", "in", "maxRecordSize: 16KiB");
+        apply("Stream", "dead", "maxRecordSize: 100B");
+        apply("Group", "g", "stream: in, deadLetter: dead");
+        apply(
+                "Pipeline",
+                "p",
+                "input: in, deadLetter: dead, stages: [{name: a, retry: {maxAttempts: 1}}]");
+        String full = "x".repeat(16 << 10);
+        run("pub", "in", full);
+        run(
+                Stream.concat(
+                                Stream.of("pub", "in", "v"),
+                                Stream.generate(() -> "-Hh=1").limit(1_000))
+                        .toArray(String[]::new));
+        run("pipeline", "work", "p", "a", "--count", "2", "--exec", "exit 1");
+        run("group", "next", "g", "--reject", "no");
+        run("group", "next", "g", "--reject", "no");
+        await().until(() -> run("peek", "dead").lines().size() == 4);
+        assertThat(run("dlq", "redrive", "p").json().path("redriven").asInt()).isEqualTo(2);
+
+        apply("Stream", "in", "maxRecordSize: 15KiB");
+        assertThat(run("dlq", "redrive", "g").err()).contains("raise the stream's maxRecordSize");
+        apply("Stream", "in", "maxRecordSize: 16KiB");
+        assertThat(run("dlq", "redrive", "g").json().path("redriven").asInt()).isOne();
+        assertThat(run("peek", "in").out().split(full, -1)).hasSize(4);
+    }
+
+    @Test
     void aLetterThatNamesAnotherStreamIsKept() {
         streams("in", "dead", "other");
         apply("Group", "g", "stream: in, deadLetter: dead");
