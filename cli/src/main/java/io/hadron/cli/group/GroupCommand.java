@@ -93,7 +93,10 @@ public final class GroupCommand {
     static final class Pause extends OneGroup {
         @Override
         GroupInfo act(Session session, String name) {
-            return session.admin().pause(name);
+            GroupInfo paused = session.admin().pause(name);
+            session.say(
+                    "Members still process the messages that they hold, up to their maxInFlight.");
+            return paused;
         }
     }
 
