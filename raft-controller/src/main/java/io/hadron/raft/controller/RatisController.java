@@ -96,7 +96,7 @@ public final class RatisController implements ClusterController, MachineEvents {
                         link,
                         raft::address,
                         config.timing().electionTimeout());
-        this.watch = new LeaderWatch(raft.view(), machine.commits(), membership, config.timing());
+        this.watch = new LeaderWatch(raft.view(), machine, membership, config.timing());
     }
 
     /**

@@ -7,20 +7,15 @@ import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.Transition;
 import io.hadron.raft.codec.CommandCodec;
-import io.hadron.raft.codec.EntryCodec;
 import io.hadron.raft.codec.OutcomeMessage;
 import io.hadron.storage.MetadataChange;
 import io.hadron.storage.MetadataImage;
 import io.hadron.storage.MetadataStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -58,7 +53,7 @@ public final class CrcStateMachine extends BaseStateMachine {
     private final ImageServer images = new ImageServer(this::applied);
 
     /** Held during each use of the store. */
-    private final ReentrantLock storeLock = new ReentrantLock();
+    private final StateLock storeLock = new StateLock();
 
     private volatile ImageServer.Applied applied;
     private volatile boolean closing;
@@ -111,6 +106,10 @@ public final class CrcStateMachine extends BaseStateMachine {
 
     public CommitWatch commits() {
         return commits;
+    }
+
+    public StateLock lock() {
+        return storeLock;
     }
 
     /** After this call, it is no fault if Ratis closes this machine. */
@@ -199,7 +198,7 @@ public final class CrcStateMachine extends BaseStateMachine {
             Transition transition =
                     MetadataMachine.apply(applied.state(), entry.getIndex(), command);
             NewerLevelException.check(transition.state().featureLevel());
-            move(changes(transition), transition.state(), TermIndex.valueOf(entry));
+            move(StoreChanges.of(transition), transition.state(), TermIndex.valueOf(entry));
             if (transition.events().stream()
                     .anyMatch(MetadataEvent.NodeChanged.class::isInstance)) {
                 events.nodesChanged(transition.state());
@@ -229,18 +228,6 @@ public final class CrcStateMachine extends BaseStateMachine {
             events.firstApply();
             firstSeen = true;
         }
-    }
-
-    private static List<MetadataChange> changes(Transition transition) {
-        List<MetadataChange> changes = new ArrayList<>();
-        transition
-                .changes()
-                .forEach((key, entry) ->
-                        changes.add(
-                                new MetadataChange(
-                                        EntryCodec.key(key),
-                                        entry.map(EntryCodec::encode).orElse(null))));
-        return changes;
     }
 
     /**
@@ -370,19 +357,7 @@ public final class CrcStateMachine extends BaseStateMachine {
                         "the leader's state at " + place + " is older than its log");
             }
             requireReadable(fetched);
-            List<MetadataChange> changes = new ArrayList<>();
-            TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
-            for (byte[] entry : fetched.entries()) {
-                byte[] key = EntryCodec.key(EntryCodec.decode(entry).key());
-                keys.add(key);
-                changes.add(MetadataChange.put(key, entry));
-            }
-            for (byte[] key : store.load().entries().keySet()) {
-                if (!keys.contains(key)) {
-                    changes.add(MetadataChange.delete(key));
-                }
-            }
-            replace(changes, place);
+            replace(StoreChanges.replacing(store.load(), fetched.entries()), place);
             return place;
         } finally {
             storeLock.unlock();

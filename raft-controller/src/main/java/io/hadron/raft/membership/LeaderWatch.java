@@ -2,16 +2,16 @@ package io.hadron.raft.membership;
 
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.raft.ControllerConfig;
-import io.hadron.raft.machine.CommitWatch;
+import io.hadron.raft.machine.CrcStateMachine;
 import io.hadron.raft.peer.RaftView;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +26,11 @@ public final class LeaderWatch implements AutoCloseable {
 
     private static final int CHECKS = 4;
 
+    /** Checks for an entry on which the applying thread still works. */
+    private static final int BUSY_CHECKS = 60 * CHECKS;
+
     private final RaftView view;
-    private final CommitWatch commits;
+    private final CrcStateMachine machine;
     private final Membership membership;
     private final long limitNanos;
     private final ScheduledThreadPoolExecutor thread =
@@ -39,15 +42,17 @@ public final class LeaderWatch implements AutoCloseable {
     /** The last applied entry at the previous check. Used only by the thread. */
     private long seenApplied = -1;
 
+    private long seenWorkNanos = -1;
     private int stuckChecks;
+    private int idleChecks;
 
     public LeaderWatch(
             RaftView view,
-            CommitWatch commits,
+            CrcStateMachine machine,
             Membership membership,
             ControllerConfig.Timing timing) {
         this.view = view;
-        this.commits = commits;
+        this.machine = machine;
         this.membership = membership;
         Duration limit = timing.electionTimeout().multipliedBy(2);
         this.limitNanos = limit.toNanos();
@@ -62,7 +67,7 @@ public final class LeaderWatch implements AutoCloseable {
         if (leads) {
             long every = Math.max(TimeUnit.MILLISECONDS.toNanos(100), limitNanos / CHECKS);
             try {
-                thread.execute(() -> stuckChecks = 0);
+                thread.execute(() -> seenApplied = -1);
                 checks =
                         thread.scheduleWithFixedDelay(
                                 this::check, every, every, TimeUnit.NANOSECONDS);
@@ -96,20 +101,29 @@ public final class LeaderWatch implements AutoCloseable {
         // This counts checks instead of time, so that a pause of this process does not count.
         stuckChecks = applied != seenApplied || applied >= committed ? 0 : stuckChecks + 1;
         seenApplied = applied;
-        if (stuckChecks >= CHECKS) {
+        // A large entry or a busy machine is no reason: the next leader has the same work, and gets
+        // the command a second time.
+        long work = stuckChecks == 0 ? -1 : machine.lock().workNanos();
+        idleChecks = stuckChecks == 0 || work > seenWorkNanos ? 0 : idleChecks + 1;
+        seenWorkNanos = work;
+        if (idleChecks >= CHECKS || stuckChecks >= BUSY_CHECKS) {
             return "entry %d is committed, but the last applied entry is still %d"
                     .formatted(committed, applied);
         }
-        long waited = commits.oldestNanos();
-        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-        if (waited < limitNanos
-                || last == null
-                || division.getRaftLog().getFlushIndex() >= last.getIndex()) {
+        long waited = machine.commits().oldestNanos();
+        if (waited < limitNanos || applied < committed || !isFollowerAhead(division)) {
             // No command waits too long, or this disk is not the reason.
             return null;
         }
         return "a command has waited %d ms for this node's disk"
                 .formatted(TimeUnit.NANOSECONDS.toMillis(waited));
+    }
+
+    /** Whether another node has synced an entry that this node has not. */
+    private static boolean isFollowerAhead(RaftServer.Division division) {
+        long[] synced = division.getInfo().getFollowerMatchIndices();
+        long own = division.getRaftLog().getFlushIndex();
+        return synced != null && Arrays.stream(synced).anyMatch(index -> index > own);
     }
 
     private synchronized void handedOver(@Nullable MembershipResult result) {

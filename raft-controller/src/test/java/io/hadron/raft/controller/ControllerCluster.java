@@ -39,7 +39,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -90,8 +89,8 @@ public final class ControllerCluster implements AutoCloseable {
         final List<MetadataView> replaced = new CopyOnWriteArrayList<>();
         volatile ClusterController controller;
 
-        /** What applying waits for. */
-        volatile CompletableFuture<Void> mayApply = CompletableFuture.completedFuture(null);
+        /** Runs while an entry with events is applied. */
+        volatile Runnable applying = () -> {};
 
         @Override
         public void onOpened(MetadataView state) {}
@@ -103,7 +102,7 @@ public final class ControllerCluster implements AutoCloseable {
 
         @Override
         public void onEvents(MetadataView state, List<MetadataEvent> happened) {
-            mayApply.join();
+            applying.run();
             events.addAll(happened);
         }
 

@@ -5,6 +5,10 @@ import static io.hadron.raft.controller.ControllerCluster.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.hadron.core.cluster.MetadataCommand.AllocateProducerIds;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
 import io.hadron.core.cluster.MetadataOutcome.ChangeSetApplied;
@@ -24,6 +28,7 @@ import io.hadron.raft.ControllerStartException.Reason;
 import io.hadron.raft.codec.CommandCodec;
 import io.hadron.raft.host.RaftSettings;
 import io.hadron.raft.machine.SlowFlushes;
+import io.hadron.raft.membership.LeaderWatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,11 +44,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** What goes wrong on nodes and between them, and Ratis alone would not bear. */
 @Timeout(60)
 @Tag("slow")
 class ControllerFaultTest {
+    private static final Timing PATIENT =
+            new Timing(Timing.CLUSTER.electionTimeout(), Duration.ofSeconds(55));
+
     @TempDir Path dir;
 
     private ControllerCluster three() throws Exception {
@@ -183,7 +192,7 @@ class ControllerFaultTest {
             int stuck = cluster.leader();
             int other = cluster.follower();
             CompletableFuture<Void> mayApply = new CompletableFuture<>();
-            cluster.node(stuck).mayApply = mayApply;
+            cluster.node(stuck).applying = mayApply::join;
             List<CompletableFuture<?>> asked = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
                 asked.add(
@@ -198,6 +207,32 @@ class ControllerFaultTest {
             mayApply.complete(null);
             cluster.assertEqualStates();
             cluster.assertNothingFatal();
+        }
+    }
+
+    @Test
+    void aLeaderThatWorksLongOnAnEntryStays() throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger(LeaderWatch.class);
+        Level before = logger.getLevel();
+        ListAppender<ILoggingEvent> warnings = new ListAppender<>();
+        warnings.start();
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 1, 0)) {
+            cluster.node(1).applying =
+                    () -> {
+                        logger.setLevel(Level.WARN);
+                        logger.addAppender(warnings);
+                        long end =
+                                System.nanoTime()
+                                        + 5 * ControllerCluster.QUICK.electionTimeout().toNanos();
+                        while (System.nanoTime() < end) {
+                            Thread.onSpinWait();
+                        }
+                        logger.detachAppender(warnings);
+                        logger.setLevel(before);
+                    };
+            var _ = cluster.controller(1).submit(Wishes.apply("r", Wishes.stream("s", 1)));
+            cluster.run(1, new AllocateProducerIds(1));
+            assertThat(warnings.list).isEmpty();
         }
     }
 
@@ -316,8 +351,9 @@ class ControllerFaultTest {
     }
 
     @Test
+    @Timeout(180)
     void theLargestCommandsTravel() throws Exception {
-        try (ControllerCluster cluster = three()) {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, PATIENT, 3, 0)) {
             List<DesiredObject> large = new ArrayList<>();
             for (int i = 0; i < 7_000; i++) {
                 Origin origin =

@@ -1,0 +1,44 @@
+package io.hadron.raft.machine;
+
+import io.hadron.core.cluster.state.Transition;
+import io.hadron.raft.codec.EntryCodec;
+import io.hadron.storage.MetadataChange;
+import io.hadron.storage.MetadataImage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Turns changes of the state into writes of the store. */
+final class StoreChanges {
+    private StoreChanges() {}
+
+    static List<MetadataChange> of(Transition transition) {
+        List<MetadataChange> changes = new ArrayList<>();
+        transition
+                .changes()
+                .forEach((key, entry) ->
+                        changes.add(
+                                new MetadataChange(
+                                        EntryCodec.key(key),
+                                        entry.map(EntryCodec::encode).orElse(null))));
+        return changes;
+    }
+
+    /** The changes that leave exactly these encoded entries in the store. */
+    static List<MetadataChange> replacing(MetadataImage stored, Iterable<byte[]> entries) {
+        List<MetadataChange> changes = new ArrayList<>();
+        TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+        for (byte[] entry : entries) {
+            byte[] key = EntryCodec.key(EntryCodec.decode(entry).key());
+            keys.add(key);
+            changes.add(MetadataChange.put(key, entry));
+        }
+        for (byte[] key : stored.entries().keySet()) {
+            if (!keys.contains(key)) {
+                changes.add(MetadataChange.delete(key));
+            }
+        }
+        return changes;
+    }
+}
