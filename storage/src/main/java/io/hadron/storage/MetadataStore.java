@@ -13,6 +13,11 @@ public interface MetadataStore extends AutoCloseable {
     MetadataImage load();
 
     /**
+     * Ends the read-only state of a store that was opened for the checks of a start. Idempotent.
+     */
+    default void beginWrites() {}
+
+    /**
      * Applies changes and their place in the Raft log atomically. They survive a crash of the
      * process, but a crash of the machine only after {@link #sync()}. The Raft log is replayed from
      * the applied index.

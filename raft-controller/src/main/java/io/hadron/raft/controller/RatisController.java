@@ -76,7 +76,7 @@ public final class RatisController implements ClusterController, MachineEvents {
         this.fatal = once(hooks.fatal());
         this.readiness = new Readiness(hooks.duty());
         this.machine = new CrcStateMachine(store, hooks.listener(), this, installer);
-        directory.mend(machine.opened());
+        directory.checkLog(machine.opened());
         this.raft = RaftHost.build(config, directory, machine);
         this.nudge = new ApplyNudge(raft.view(), raft::inside);
         this.elections =
@@ -122,6 +122,9 @@ public final class RatisController implements ClusterController, MachineEvents {
         try {
             hooks.listener().onOpened(controller.machine.state());
             controller.addresses.update(controller.machine.state());
+            // Nothing has been written so far, so a refused start leaves all files as they were.
+            store.beginWrites();
+            controller.directory.mend(controller.machine.opened());
             controller.raft.start(controller.machine.opened());
             if (config.mode() == ControllerConfig.Mode.FORCE) {
                 controller.raft.inside().pauseElections(true);

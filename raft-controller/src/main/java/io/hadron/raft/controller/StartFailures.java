@@ -5,6 +5,7 @@ import io.hadron.raft.ControllerStartException;
 import io.hadron.raft.ControllerStartException.Reason;
 import io.hadron.raft.codec.UnreadableEntryException;
 import io.hadron.raft.machine.NewerLevelException;
+import io.hadron.storage.MetadataStoreException;
 import java.net.BindException;
 import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
@@ -22,6 +23,10 @@ final class StartFailures {
         if (failure instanceof NewerLevelException newer) {
             return new ControllerStartException(
                     Reason.NEWER_LEVEL, String.valueOf(newer.getMessage()), newer);
+        }
+        if (failure instanceof MetadataStoreException unusable) {
+            return new ControllerStartException(
+                    Reason.DAMAGED, String.valueOf(unusable.getMessage()), unusable);
         }
         Reason reason = reason(failure);
         String what =

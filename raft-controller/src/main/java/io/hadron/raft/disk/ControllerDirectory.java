@@ -84,14 +84,18 @@ public final class ControllerDirectory {
     }
 
     /**
-     * Checks the log without a write, then removes the entries of an interrupted sync.
+     * Checks the log without a write.
      *
      * @param applied the last applied entry in the metadata
      */
-    public void mend(TermIndex applied) throws IOException, ControllerStartException {
+    public void checkLog(TermIndex applied) throws IOException, ControllerStartException {
         new LogFiles(current()).check(applied, hasJumpedTo(applied));
         // Fails if the file of the members cannot be read.
         boolean _ = isAlone();
+    }
+
+    /** Repairs what a power cut has left. Only after {@link #checkLog}. */
+    public void mend(TermIndex applied) throws IOException {
         TornEntry.cutOff(current(), applied.getIndex());
     }
 

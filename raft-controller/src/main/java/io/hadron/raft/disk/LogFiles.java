@@ -92,6 +92,10 @@ final class LogFiles {
         if (!broken.isEmpty()) {
             throw damaged(broken);
         }
+        long begin = segments.isEmpty() ? 0 : firstIndex(segments.getFirst());
+        if (begin > Math.max(0, applied.getIndex()) && !jumped) {
+            throw damaged("the metadata is missing or too old: the log begins at " + begin);
+        }
         Path votes = dir.resolve("raft-meta");
         if (Files.exists(votes)) {
             String text = Files.readString(votes, StandardCharsets.ISO_8859_1);

@@ -34,7 +34,7 @@ final class RunningController implements ControllerListener, AutoCloseable {
         controller =
                 RatisController.start(
                         config,
-                        RocksMetadataStore.open(Files.createDirectories(storeDir)),
+                        RocksMetadataStore.inspect(Files.createDirectories(storeDir)),
                         new ControllerHooks(this, fatal::add, ControllerMetrics.NONE));
     }
 

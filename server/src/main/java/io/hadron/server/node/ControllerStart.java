@@ -157,7 +157,7 @@ final class ControllerStart {
 
     static MetadataStore openMetadata(Path dir) throws NodeStartException {
         try {
-            return RocksMetadataStore.open(dir);
+            return RocksMetadataStore.inspect(dir);
         } catch (MetadataStoreException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), WHOLE);
         }

@@ -32,8 +32,8 @@ final class MetadataReplay extends AbstractWalFilter {
     private final List<Batch> seen = new ArrayList<>();
     private long skipFrom;
 
-    /** Reads the database without a write, and copies a log with a hole to a folder of its own. */
-    void prepare(Path dir, byte[] appliedKey) throws RocksDBException, IOException {
+    /** Looks for a hole, without a write. */
+    void prepare(Path dir, byte[] appliedKey) throws RocksDBException {
         long hole = NO_HOLE;
         if (Files.exists(dir.resolve("CURRENT"))) {
             try (Options options = new Options().setWalFilter(this);
@@ -45,7 +45,11 @@ final class MetadataReplay extends AbstractWalFilter {
         }
         skipFrom = hole;
         seen.clear();
-        if (hole != NO_HOLE) {
+    }
+
+    /** Copies a log with a hole to a folder of its own, since the next opening deletes it. */
+    void keepLog(Path dir) throws IOException {
+        if (skipFrom != NO_HOLE) {
             LOG.warn(
                     "the write-ahead log in {} has a hole, as after a power cut: later changes come from the controller's log. A copy is in {}",
                     dir,

@@ -7,10 +7,14 @@ import io.hadron.storage.MetadataStoreException;
 import io.hadron.storage.StoreClosedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
@@ -44,17 +48,24 @@ public final class RocksMetadataStore implements MetadataStore {
     private static final byte ENTRY = 1;
     private static final long MIB = 1L << 20;
 
+    private final Path dir;
     private final NativeScope scope;
-    private final RocksDB db;
+    private final MetadataReplay replay;
+    private final Options options;
     private final WriteOptions unsynced;
     private final WriteBatch batch;
+
+    /** Null until {@link #beginWrites}. */
+    private @Nullable RocksDB writable;
+
     private boolean closed;
 
-    private RocksMetadataStore(Path dir, NativeScope scope) throws RocksDBException, IOException {
+    private RocksMetadataStore(Path dir, NativeScope scope) throws RocksDBException {
         this.scope = scope;
-        MetadataReplay replay = scope.own(new MetadataReplay());
+        this.dir = dir;
+        replay = scope.own(new MetadataReplay());
         replay.prepare(dir, APPLIED);
-        Options options = scope.own(new Options()).setWalFilter(replay);
+        options = scope.own(new Options()).setWalFilter(replay);
         options.setCreateIfMissing(true)
                 .setParanoidChecks(true)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
@@ -71,7 +82,6 @@ public final class RocksMetadataStore implements MetadataStore {
                 .setTableFormatConfig(
                         new BlockBasedTableConfig()
                                 .setBlockCache(scope.own(new LRUCache(MIB, 0, true))));
-        db = scope.own(RocksDB.open(options, dir.toString()));
         unsynced = scope.own(new WriteOptions());
         batch = scope.own(new WriteBatch());
     }
@@ -83,9 +93,25 @@ public final class RocksMetadataStore implements MetadataStore {
      * @throws MetadataStoreException if the store is damaged, locked or unreadable
      */
     public static RocksMetadataStore open(Path dir) {
+        RocksMetadataStore store = inspect(dir);
+        try {
+            store.beginWrites();
+            return store;
+        } catch (MetadataStoreException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    /** Like {@link #open}, but no file changes before {@link #beginWrites}. */
+    public static RocksMetadataStore inspect(Path dir) {
         NativeLibrary.load();
         NativeScope scope = new NativeScope();
         try {
+            if (!exists(dir) && !LogTail.files(dir).isEmpty()) {
+                // The engine would begin a new database, and delete the tables.
+                throw new NoSuchFileException(dir.resolve("CURRENT").toString());
+            }
             LogTail tail = LogTail.read(dir);
             if (tail.isTorn()) {
                 LOG.warn(
@@ -102,9 +128,41 @@ public final class RocksMetadataStore implements MetadataStore {
         }
     }
 
+    private static boolean exists(Path dir) {
+        return Files.exists(dir.resolve("CURRENT"));
+    }
+
+    @Override
+    public synchronized void beginWrites() {
+        requireOpen();
+        if (writable != null) {
+            return;
+        }
+        try {
+            replay.keepLog(dir);
+            writable = scope.own(RocksDB.open(options, dir.toString()));
+        } catch (RocksDBException | IOException e) {
+            throw fault("opening " + dir, e);
+        }
+    }
+
     @Override
     public synchronized MetadataImage load() {
         requireOpen();
+        if (writable != null) {
+            return read(writable);
+        } else if (!exists(dir)) {
+            return new MetadataImage(new TreeMap<>(Arrays::compareUnsigned), 0, -1);
+        }
+        try (Options reading = new Options().setWalFilter(replay);
+                RocksDB db = RocksDB.openReadOnly(reading, dir.toString())) {
+            return read(db);
+        } catch (RocksDBException e) {
+            throw fault("opening " + dir, e);
+        }
+    }
+
+    private static MetadataImage read(RocksDB db) {
         TreeMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
         try (ReadOptions options = new ReadOptions().setVerifyChecksums(true).setFillCache(false);
                 RocksIterator it = db.newIterator(options)) {
@@ -125,7 +183,7 @@ public final class RocksMetadataStore implements MetadataStore {
 
     @Override
     public synchronized void apply(List<MetadataChange> changes, long term, long index) {
-        requireOpen();
+        RocksDB db = writable();
         try {
             batch.clear();
             for (MetadataChange change : changes) {
@@ -145,7 +203,7 @@ public final class RocksMetadataStore implements MetadataStore {
 
     @Override
     public synchronized void sync() {
-        requireOpen();
+        RocksDB db = writable();
         try {
             db.flushWal(true);
         } catch (RocksDBException e) {
@@ -161,8 +219,10 @@ public final class RocksMetadataStore implements MetadataStore {
         closed = true;
         try (NativeScope last = scope;
                 FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
-            db.flushWal(true);
-            db.flush(flush);
+            if (writable != null) {
+                writable.flushWal(true);
+                writable.flush(flush);
+            }
         } catch (RocksDBException e) {
             throw fault("closing", e);
         }
@@ -175,8 +235,13 @@ public final class RocksMetadataStore implements MetadataStore {
         return prefixed;
     }
 
-    private static MetadataStoreException fault(String doing, RocksDBException e) {
+    private static MetadataStoreException fault(String doing, Exception e) {
         return new MetadataStoreException("metadata store: " + doing + ": " + e.getMessage(), e);
+    }
+
+    private RocksDB writable() {
+        requireOpen();
+        return Objects.requireNonNull(writable, "the metadata store is still read-only");
     }
 
     private void requireOpen() {
