@@ -198,7 +198,11 @@ public final class CrcStateMachine extends BaseStateMachine {
             Transition transition =
                     MetadataMachine.apply(applied.state(), entry.getIndex(), command);
             NewerLevelException.check(transition.state().featureLevel());
-            move(StoreChanges.of(transition), transition.state(), TermIndex.valueOf(entry));
+            move(
+                    StoreChanges.of(transition),
+                    transition.state(),
+                    TermIndex.valueOf(entry),
+                    StoreChanges.guardsRecords(transition));
             if (transition.events().stream()
                     .anyMatch(MetadataEvent.NodeChanged.class::isInstance)) {
                 events.nodesChanged(transition.state());
@@ -214,10 +218,14 @@ public final class CrcStateMachine extends BaseStateMachine {
         }
     }
 
-    private void move(List<MetadataChange> changes, MetadataState state, TermIndex place)
+    private void move(
+            List<MetadataChange> changes, MetadataState state, TermIndex place, boolean sync)
             throws IOException {
         noteFirst();
         store.apply(changes, place.getTerm(), place.getIndex());
+        if (sync) {
+            store.sync();
+        }
         updateLastAppliedTermIndex(place);
         applied = new ImageServer.Applied(state, place);
         events.applied();
@@ -239,7 +247,7 @@ public final class CrcStateMachine extends BaseStateMachine {
         try {
             if (index > applied.place().getIndex()) {
                 // All nodes count these entries, so equal places mean equal states.
-                move(List.of(), applied.state().at(index), TermIndex.valueOf(term, index));
+                move(List.of(), applied.state().at(index), TermIndex.valueOf(term, index), false);
             }
         } catch (RuntimeException | IOException | Error failure) {
             throw fatal(failure);

@@ -1,6 +1,8 @@
 package io.hadron.raft.machine;
 
+import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.state.Transition;
+import io.hadron.core.model.Kind;
 import io.hadron.raft.codec.EntryCodec;
 import io.hadron.storage.MetadataChange;
 import io.hadron.storage.MetadataImage;
@@ -40,5 +42,18 @@ final class StoreChanges {
             }
         }
         return changes;
+    }
+
+    /**
+     * Whether records may be acknowledged because of this change. Such a change is synced before it
+     * takes effect. Otherwise, after a power cut, damage to its entry in the log would look like a
+     * write that never finished, and the node would go on without a stream, or give out a producer
+     * id twice.
+     */
+    static boolean guardsRecords(Transition transition) {
+        return transition.outcome() instanceof MetadataOutcome.ProducerIdsAllocated
+                || (transition.outcome() instanceof MetadataOutcome.ChangeSetApplied applied
+                        && applied.changes().stream()
+                                .anyMatch(change -> change.ref().kind() != Kind.NAMESPACE));
     }
 }

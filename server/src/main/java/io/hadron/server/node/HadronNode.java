@@ -178,6 +178,7 @@ public final class HadronNode implements AutoCloseable {
         }
         starting.checkSecret(controller.metadata());
         callOff.awaitDone(() -> starting.awaitReady(started));
+        callOff.awaitDone(() -> UnknownLogs.check(store.groups(), identity.self(), started));
         return watch;
     }
 

@@ -14,6 +14,7 @@ import io.hadron.client.StartAt;
 import io.hadron.proto.ErrorCode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,6 +145,26 @@ class DamagedStoreTest {
         Path data = dir.resolve("no-metadata");
         copy(stopped, data);
         delete(data.resolve("metadata"));
+        assertWhole(data);
+    }
+
+    @Test
+    void theStoreKnowsMoreThanTheControllerAndTheMetadata() throws Exception {
+        Path data = dir.resolve("short-controller");
+        copy(killed, data);
+        delete(data.resolve("metadata"));
+        try (Stream<Path> files = Files.walk(data.resolve("controller"))) {
+            Path log =
+                    files.filter(file -> file.endsWith("log_inprogress_0")).findAny().orElseThrow();
+            byte[] bytes = Files.readAllBytes(log);
+            int stream = new String(bytes, StandardCharsets.ISO_8859_1).indexOf("kept");
+            Files.write(log, Arrays.copyOf(bytes, stream));
+        }
+        assertThat(refusal(data)).contains("logs that the metadata never had");
+        for (String folder : List.of("controller", "metadata")) {
+            delete(data.resolve(folder));
+            copy(killed.resolve(folder), data.resolve(folder));
+        }
         assertWhole(data);
     }
 

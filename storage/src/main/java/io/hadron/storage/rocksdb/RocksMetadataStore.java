@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
  * map gets a prefix of one byte. The applied place has its own key in the same database, so both
  * change in one write.
  *
- * <p>The database is synced only for snapshots of the controller. After a power cut, it may lack
- * any changes since the last sync. The controller's log contains these changes, and the start of
- * the controller checks that.
+ * <p>The database is not synced for each change. After a power cut, it may lack any changes since
+ * the last sync. The controller's log contains these changes, and the start of the controller
+ * checks that.
  *
  * <p>Any thread, one at a time: the controller may still apply entries while the store is closed,
  * and a call to a closed database crashes the process.

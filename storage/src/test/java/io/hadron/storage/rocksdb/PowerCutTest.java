@@ -96,7 +96,7 @@ class PowerCutTest {
         }
     }
 
-    /** It is synced with snapshots only: what follows is in the controller's log. */
+    /** What follows the last sync is in the controller's log. */
     @Test
     void theMetadataEndAnywhereBehindTheLastSync() throws Exception {
         Path metadata = disk.root().resolve("metadata");
