@@ -90,13 +90,13 @@ public final class ControllerDirectory {
      */
     public void checkLog(TermIndex applied) throws IOException, ControllerStartException {
         new LogFiles(current()).check(applied, hasJumpedTo(applied));
-        // Fails if the file of the members cannot be read.
-        boolean _ = isAlone();
+        new MetaFiles(current()).check();
     }
 
     /** Repairs what a power cut has left. Only after {@link #checkLog}. */
     public void mend(TermIndex applied) throws IOException {
         TornEntry.cutOff(current(), applied.getIndex());
+        new MetaFiles(current()).mend(Peers.id(identity.node()));
     }
 
     /** Starts Ratis, which must not see backups of its files. */

@@ -3,7 +3,6 @@ package io.hadron.raft.disk;
 import io.hadron.raft.ControllerStartException;
 import io.hadron.raft.ControllerStartException.Reason;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -19,8 +18,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 final class LogFiles {
     private static final Pattern SEGMENT =
             Pattern.compile("log_(?:inprogress_[0-9]{1,18}|[0-9]{1,18}-[0-9]{1,18})");
-    private static final Pattern TERM = Pattern.compile("(?m)^term=[0-9]{1,18}$");
-    private static final Pattern VOTE = Pattern.compile("(?m)^votedFor=(n[0-9]+)?$");
 
     /** Ratis takes such a file, for example a backup, for a part of the log. */
     private static final String LOOKALIKE = "log_inprogress_[0-9]+\\..*";
@@ -96,16 +93,9 @@ final class LogFiles {
         if (begin > Math.max(0, applied.getIndex()) && !jumped) {
             throw damaged("the metadata is missing or too old: the log begins at " + begin);
         }
-        Path votes = dir.resolve("raft-meta");
-        if (Files.exists(votes)) {
-            String text = Files.readString(votes, StandardCharsets.ISO_8859_1);
-            if (!TERM.matcher(text).find() || !VOTE.matcher(text).find()) {
-                throw damaged(votes + " is damaged: it names no term or no vote");
-            }
-        }
     }
 
-    private static ControllerStartException damaged(String what) {
+    static ControllerStartException damaged(String what) {
         return new ControllerStartException(
                 Reason.DAMAGED,
                 what

@@ -51,7 +51,11 @@ final class TornEntry {
      *
      * @param end position after the entry
      */
-    private record Entry(int end, long index) {}
+    private record Entry(int end, LogEntryProto content) {
+        long index() {
+            return content.getIndex();
+        }
+    }
 
     /**
      * A decoded protobuf varint.
@@ -81,6 +85,20 @@ final class TornEntry {
     long lastIndex(long first) {
         Entry whole = lastWhole();
         return whole.end() == HEADER_BYTES ? first - 1 : whole.index();
+    }
+
+    /** The term of the last entry before any damage; 0 if there is none. */
+    long lastTerm() {
+        return lastWhole().content().getTerm();
+    }
+
+    /** Returns true if this entry comes before any damage. */
+    boolean contains(LogEntryProto wanted) {
+        Entry next = entry(HEADER_BYTES);
+        while (next != null && !next.content().equals(wanted)) {
+            next = entry(next.end());
+        }
+        return next != null;
     }
 
     /** Returns true if only zeros follow the whole entries. */
@@ -129,7 +147,7 @@ final class TornEntry {
     }
 
     private Entry lastWhole() {
-        Entry last = new Entry(HEADER_BYTES, -1);
+        Entry last = new Entry(HEADER_BYTES, LogEntryProto.getDefaultInstance());
         for (Entry next = entry(last.end()); next != null; next = entry(last.end())) {
             last = next;
         }
@@ -227,7 +245,7 @@ final class TornEntry {
         }
         try {
             ByteBuffer content = ByteBuffer.wrap(file, length.end(), (int) length.value());
-            return new Entry(end + CHECKSUM_BYTES, LogEntryProto.parseFrom(content).getIndex());
+            return new Entry(end + CHECKSUM_BYTES, LogEntryProto.parseFrom(content));
         } catch (InvalidProtocolBufferException e) {
             return null;
         }
