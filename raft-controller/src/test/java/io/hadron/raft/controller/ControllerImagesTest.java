@@ -1,12 +1,18 @@
 package io.hadron.raft.controller;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.cluster.MetadataCommand.AllocateProducerIds;
+import io.hadron.raft.ControllerConfig.Timing;
 import io.hadron.raft.ControllerStartException;
 import io.hadron.storage.MetadataStoreException;
+import io.hadron.storage.memory.MemoryMetadataStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +26,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies of a running controller's files, with damage. {@code -Dhadron.images=N} tries more. */
 @Tag("slow")
 class ControllerImagesTest {
     private static final int PAGE = 4096;
     private static final int STREAMS = 60;
+    private static final int EARLY_STREAMS = 45;
+    private static final String LOG = "crc/raft/" + Wishes.CLUSTER + "/current";
 
     @TempDir static Path live;
+    @TempDir static Path early;
     @TempDir static Path image;
     @TempDir Path dir;
 
@@ -39,6 +49,9 @@ class ControllerImagesTest {
                 node.run(Wishes.nodeStarted(1 + half));
                 for (int i = half; i < STREAMS; i += 2) {
                     node.run(Wishes.apply("r" + i, Wishes.stream("s" + i, 2)));
+                    if (node.controller.current().streams().size() == EARLY_STREAMS) {
+                        copy(live, early);
+                    }
                 }
                 if (half == 1) {
                     copy(live, image);
@@ -57,7 +70,117 @@ class ControllerImagesTest {
         copy(image, dir);
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         List<Path> files = files(dir).stream().filter(file -> file.toFile().length() > 0).toList();
-        Path file = files.get(seed % files.size());
+        List<Path> spoiled = new ArrayList<>(List.of(files.get(seed % files.size())));
+        // The first seeds spoil each file alone.
+        for (int more = seed < files.size() ? 0 : random.nextInt(4); more > 0; more--) {
+            spoiled.add(files.get(random.nextInt(files.size())));
+        }
+        for (Path file : spoiled) {
+            spoil(file, random);
+        }
+        Map<Path, Integer> before = hashes(dir);
+        try (RunningController node = RunningController.reopen(dir)) {
+            if (!(has(spoiled, "/log_inprogress") && has(spoiled, "/metadata/"))) {
+                // With both copies of an entry gone, only the node's store shows the loss.
+                assertThat(node.controller.current().streams()).as("%s", spoiled).hasSize(STREAMS);
+            }
+        } catch (ControllerStartException | MetadataStoreException refused) {
+            assertThat(spoiled)
+                    .as("%s", refused)
+                    .anyMatch(file -> !file.toString().endsWith(".log"));
+            assertThat(hashes(dir)).as("%s: %s", spoiled, refused).isEqualTo(before);
+        }
+    }
+
+    private static boolean has(List<Path> files, String part) {
+        return files.stream().anyMatch(file -> file.toString().contains(part));
+    }
+
+    static IntStream cuts() {
+        return seeds().filter(seed -> seed % 4 == 0);
+    }
+
+    /** Any sectors of the last sync are missing in the log, and any pages in the metadata's log. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("cuts")
+    void aPowerCutNeverStopsTheStart(int seed) throws Exception {
+        copy(early, dir);
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        for (Path file : files(dir)) {
+            byte[] old = Files.readAllBytes(file);
+            if (file.toString().contains("/log_inprogress")) {
+                Files.write(
+                        file,
+                        mix(
+                                old,
+                                Files.readAllBytes(image.resolve(dir.relativize(file))),
+                                512,
+                                random));
+            } else if (file.toString().endsWith(".log")) {
+                Files.write(file, mix(new byte[old.length], old, PAGE, random));
+            }
+        }
+        try (RunningController node = RunningController.reopen(dir)) {
+            assertThat(node.controller.current().streams()).hasSizeBetween(EARLY_STREAMS, STREAMS);
+            node.run(new AllocateProducerIds(1));
+        }
+    }
+
+    private static byte[] mix(byte[] old, byte[] written, int unit, Random random) {
+        for (int at = 0; at < written.length; at += unit) {
+            if (random.nextInt(3) == 0) {
+                System.arraycopy(old, at, written, at, Math.min(unit, written.length - at));
+            }
+        }
+        return written;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void zerosInAnAcknowledgedEntryDoNotPassAsAPowerCut(boolean stream, @TempDir Path cut)
+            throws Exception {
+        MemoryMetadataStore.Disk disk = new MemoryMetadataStore.Disk();
+        try (RunningController node =
+                RunningController.start(
+                        RunningController.config(dir, true, Timing.SINGLE_NODE),
+                        new MemoryMetadataStore(disk))) {
+            node.run(Wishes.nodeStarted(1));
+            copy(dir, cut); // the log has zeros in the place of later entries
+            node.run(
+                    stream ? Wishes.apply("r", Wishes.stream("s", 1)) : new AllocateProducerIds(1));
+            disk.crash();
+            assertThatThrownBy(() ->
+                            RunningController.start(
+                                            RunningController.config(
+                                                    cut, false, Timing.SINGLE_NODE),
+                                            new MemoryMetadataStore(disk))
+                                    .close())
+                    .hasMessageContaining("the controller's log lacks entry");
+        }
+    }
+
+    @Test
+    void aTermThatIsOlderThanTheLogIsRaised() throws Exception {
+        copy(image, dir);
+        Files.writeString(dir.resolve(LOG + "/raft-meta"), "term=0\nvotedFor=n1\n");
+        try (RunningController node = RunningController.reopen(dir)) {
+            node.run(new AllocateProducerIds(1));
+            assertThat(((RatisController) node.controller).machine().place().getTerm())
+                    .isGreaterThan(2);
+        }
+    }
+
+    @Test
+    void changedMembersAreRefused() throws Exception {
+        copy(image, dir);
+        Path members = dir.resolve(LOG + "/raft-meta.conf");
+        Files.writeString(
+                members, Files.readString(members, ISO_8859_1).replace("n1", "n3"), ISO_8859_1);
+        assertThatThrownBy(() -> RunningController.reopen(dir).close())
+                .hasMessageContaining("raft-meta.conf is damaged");
+    }
+
+    private static void spoil(Path file, Random random) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         int used = bytes.length;
         while (used > 1 && bytes[used - 1] == 0) {
@@ -71,19 +194,12 @@ class ControllerImagesTest {
             Arrays.fill(bytes, from, Math.min(bytes.length, (at / PAGE + 1) * PAGE), (byte) 0);
         }
         Files.write(file, bytes);
-        Map<Path, Integer> before = hashes(dir.resolve("crc"));
-        try (RunningController node = RunningController.reopen(dir)) {
-            assertThat(node.controller.current().streams()).as("%s", file).hasSize(STREAMS);
-        } catch (ControllerStartException | MetadataStoreException refused) {
-            assertThat(file.toString()).as("%s", refused).doesNotEndWith(".log");
-            assertThat(hashes(dir.resolve("crc"))).as("%s: %s", file, refused).isEqualTo(before);
-        }
     }
 
     @Test
     void filesOfOtherProgramsDoNoHarmAndStay() throws Exception {
         copy(image, dir);
-        Path log = dir.resolve("crc/raft/" + Wishes.CLUSTER + "/current");
+        Path log = dir.resolve(LOG);
         List<Path> foreign =
                 List.of(
                         log.resolve("log_inprogress_0.bak"),

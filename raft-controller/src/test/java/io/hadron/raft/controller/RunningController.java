@@ -15,6 +15,7 @@ import io.hadron.raft.ControllerConfig.Identity;
 import io.hadron.raft.ControllerConfig.Timing;
 import io.hadron.raft.ControllerHooks;
 import io.hadron.raft.ControllerMetrics;
+import io.hadron.storage.MetadataStore;
 import io.hadron.storage.rocksdb.RocksMetadataStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,11 +31,11 @@ final class RunningController implements ControllerListener, AutoCloseable {
     volatile MetadataView opened = MetadataState.genesis();
     final ClusterController controller;
 
-    private RunningController(ControllerConfig config, Path storeDir) throws Exception {
+    private RunningController(ControllerConfig config, MetadataStore store) throws Exception {
         controller =
                 RatisController.start(
                         config,
-                        RocksMetadataStore.inspect(Files.createDirectories(storeDir)),
+                        store,
                         new ControllerHooks(this, fatal::add, ControllerMetrics.NONE));
     }
 
@@ -52,7 +53,13 @@ final class RunningController implements ControllerListener, AutoCloseable {
     }
 
     static RunningController start(Path dir, ControllerConfig config) throws Exception {
-        RunningController running = new RunningController(config, dir.resolve("metadata"));
+        return start(
+                config,
+                RocksMetadataStore.inspect(Files.createDirectories(dir.resolve("metadata"))));
+    }
+
+    static RunningController start(ControllerConfig config, MetadataStore store) throws Exception {
+        RunningController running = new RunningController(config, store);
         assertThat(running.controller.awaitReady(Duration.ofSeconds(20))).isTrue();
         return running;
     }
