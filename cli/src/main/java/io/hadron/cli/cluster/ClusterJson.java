@@ -40,7 +40,9 @@ final class ClusterJson {
 
     private static String state(JsonNode row) {
         String mode = row.path("mode").asText();
-        String state = row.path("state").asText();
+        String state =
+                row.path("state").asText()
+                        + (row.path("diskFull").asBoolean() ? ", disk full" : "");
         return mode.isEmpty() || mode.equals("active") ? state : state + ", " + mode;
     }
 
@@ -105,7 +107,8 @@ final class ClusterJson {
                 .put("learners", node.learners())
                 .put("stopped", node.stopped())
                 .put("onlyCopies", node.onlyCopies())
-                .put("featureLevel", node.details().featureLevel());
+                .put("featureLevel", node.details().featureLevel())
+                .put("diskFull", node.diskFull());
     }
 
     /** Returns all fields of a node. */

@@ -83,6 +83,10 @@ final class Checkup {
                             ? Check.ok("connection", url + ", ready")
                             : Check.warn("connection", url + ", not ready", "hadron wait cluster"));
             versions(status);
+            status.nodes().stream()
+                    .filter(ClusterStatus.Node::diskFull)
+                    .map(Checkup::fullDisk)
+                    .forEach(checks::add);
             return true;
         } catch (CommandFailure e) {
             checks.add(Check.fail("connection", e.text(), e.advice()));
@@ -90,6 +94,13 @@ final class Checkup {
             checks.add(Check.fail("connection", url + ": " + e.fault().message(), e.advice()));
         }
         return false;
+    }
+
+    private static Check fullDisk(ClusterStatus.Node node) {
+        return Check.warn(
+                "disk",
+                "node " + node.id() + " is full, and takes no records",
+                "shorten a retention, delete streams, or enlarge its disk");
     }
 
     private void versions(ClusterStatus status) {

@@ -54,7 +54,8 @@ class ClusterTest {
                         "learners",
                         "stopped",
                         "onlyCopies",
-                        "featureLevel");
+                        "featureLevel",
+                        "diskFull");
         String id = node.path("id").asText();
         assertThat(NODE.run("node", "describe", id).json().path("pid")).isEqualTo(node.path("pid"));
         assertThat(NODE.run("node", "describe", "nobody").code()).isEqualTo(3);

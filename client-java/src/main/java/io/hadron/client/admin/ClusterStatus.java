@@ -131,7 +131,12 @@ public record ClusterStatus(
             String crc,
             String version,
             long uptimeMs,
-            Details details) {}
+            Details details) {
+        /** Returns whether the node takes no records, because its disk is full. */
+        public boolean diskFull() {
+            return "full".equals(details.properties().get("space"));
+        }
+    }
 
     /**
      * Further properties of a node.

@@ -46,7 +46,11 @@ final class AdminPages {
     private Page ready() {
         Readiness now = readiness.get();
         return now.ready()
-                ? Page.text(HttpResponseStatus.OK, "ready\n")
+                ? Page.text(
+                        HttpResponseStatus.OK,
+                        now.reason().isEmpty()
+                                ? "ready\n"
+                                : "ready\nwarning: " + now.reason() + "\n")
                 : Page.text(
                         HttpResponseStatus.SERVICE_UNAVAILABLE,
                         "not ready: " + now.reason() + "\n");

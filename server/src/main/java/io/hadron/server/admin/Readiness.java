@@ -3,7 +3,7 @@ package io.hadron.server.admin;
 /**
  * Whether a node serves.
  *
- * @param reason the condition that the node waits for; empty when ready
+ * @param reason the condition that the node waits for; for a ready node a warning, or empty
  */
 public record Readiness(boolean ready, String reason) {
     public static final Readiness READY = new Readiness(true, "");

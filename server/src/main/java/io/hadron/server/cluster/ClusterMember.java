@@ -120,7 +120,12 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
                                 survey,
                                 network::isUp,
                                 leaders),
-                        new StoppedGroups(self, groups::stopped, network::send),
+                        new StoppedGroups(
+                                self,
+                                () ->
+                                        new StoppedGroups.Report(
+                                                groups.stopped(), groups.isDiskFull()),
+                                network::send),
                         new ClusterDuties(controller, sync, deposing::get));
         parts = made;
         made.duties().start();
@@ -178,6 +183,14 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
     public Map<NodeId, Set<Long>> stopped() {
         Parts known = parts;
         return known == null ? Map.of(self, groups.stopped()) : known.stopped().all();
+    }
+
+    @Override
+    public boolean isFull(NodeId node) {
+        Parts known = parts;
+        return node.equals(self)
+                ? groups.isDiskFull()
+                : known != null && known.stopped().isFull(node);
     }
 
     @Override

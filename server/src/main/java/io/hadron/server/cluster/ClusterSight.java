@@ -15,6 +15,11 @@ public interface ClusterSight {
     /** The control groups that have stopped for good on a node, by node. */
     Map<NodeId, Set<Long>> stopped();
 
+    /** Whether the disk of a node is below {@code storage.fullBelow}. */
+    default boolean isFull(NodeId node) {
+        return false;
+    }
+
     /**
      * The members that this node lacks for a majority; empty if it has one. Without a majority its
      * metadata is outdated.

@@ -45,4 +45,7 @@ public interface GroupTraffic {
 
     /** The groups that have stopped for good on this node. */
     Set<Long> stopped();
+
+    /** Whether the groups take no records, because the disk is full. */
+    boolean isDiskFull();
 }

@@ -2,7 +2,6 @@ package io.hadron.server.cluster;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.wire.peer.NodeMessage;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -12,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The control groups that have stopped for good, by node. Each node reports its own to the others.
- * Only for the status that operators see. Any thread.
+ * The control groups that have stopped for good, and the full disks, by node. Each node reports its
+ * own to the others. Only for the status that operators see. Any thread.
  */
 final class StoppedGroups {
     /** Limit for one message, and for the groups kept of one node. */
@@ -21,17 +20,20 @@ final class StoppedGroups {
 
     private static final int GROUPS_PER_TICK = 10_000;
 
-    private final NodeId self;
-    private final Supplier<Set<Long>> own;
-    private final BiConsumer<NodeId, NodeMessage> network;
-    private final Map<NodeId, Set<Long>> others = new ConcurrentHashMap<>();
+    /** The troubles of one node. */
+    record Report(Set<Long> groups, boolean diskFull) {}
 
-    /** The groups last reported to each connected node. */
-    private final Map<NodeId, Set<Long>> told = new HashMap<>();
+    private final NodeId self;
+    private final Supplier<Report> own;
+    private final BiConsumer<NodeId, NodeMessage> network;
+    private final Map<NodeId, Report> others = new ConcurrentHashMap<>();
+
+    /** The last report to each connected node. */
+    private final Map<NodeId, Report> told = new HashMap<>();
 
     private int skipped;
 
-    StoppedGroups(NodeId self, Supplier<Set<Long>> own, BiConsumer<NodeId, NodeMessage> network) {
+    StoppedGroups(NodeId self, Supplier<Report> own, BiConsumer<NodeId, NodeMessage> network) {
         this.self = self;
         this.own = own;
         this.network = network;
@@ -40,7 +42,7 @@ final class StoppedGroups {
     /** A new connection: the next tick reports all groups. */
     synchronized void up(NodeId node) {
         others.remove(node);
-        told.put(node, Set.of());
+        told.put(node, new Report(Set.of(), false));
     }
 
     synchronized void down(NodeId node) {
@@ -62,7 +64,7 @@ final class StoppedGroups {
 
     /** Reports changes to the other nodes. Call about once a second. */
     synchronized void tick() {
-        Set<Long> now = own.get();
+        Report now = own.get();
         told.replaceAll((node, before) -> {
             if (!before.equals(now)) {
                 network.accept(node, message(now));
@@ -71,9 +73,10 @@ final class StoppedGroups {
         });
     }
 
-    private static NodeMessage message(Collection<Long> groups) {
-        var list = io.hadron.proto.wire.peer.StoppedGroups.newBuilder();
-        groups.stream().limit(MAX_GROUPS).forEach(list::addGroups);
+    private static NodeMessage message(Report report) {
+        var list =
+                io.hadron.proto.wire.peer.StoppedGroups.newBuilder().setDiskFull(report.diskFull());
+        report.groups().stream().limit(MAX_GROUPS).forEach(list::addGroups);
         return NodeMessage.newBuilder().setStoppedGroups(list).build();
     }
 
@@ -82,14 +85,21 @@ final class StoppedGroups {
         if (told.containsKey(from)) {
             Set<Long> groups = new TreeSet<>();
             message.getGroupsList().stream().limit(MAX_GROUPS).forEach(groups::add);
-            others.put(from, Set.copyOf(groups));
+            others.put(from, new Report(Set.copyOf(groups), message.getDiskFull()));
         }
     }
 
     /** The ids of the stopped groups, by node. */
     Map<NodeId, Set<Long>> all() {
-        Map<NodeId, Set<Long>> all = new HashMap<>(others);
-        all.put(self, own.get());
+        Map<NodeId, Set<Long>> all = new HashMap<>();
+        others.forEach((node, report) -> all.put(node, report.groups()));
+        all.put(self, own.get().groups());
         return all;
+    }
+
+    /** Whether another node has reported a full disk. */
+    boolean isFull(NodeId other) {
+        Report report = others.get(other);
+        return report != null && report.diskFull();
     }
 }

@@ -26,7 +26,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Passes messages of other nodes to the shards of their control groups. Any thread. */
-record DirectedTraffic(ReplicaDirector director, Partitions partitions, TransactionRoutes routes)
+record DirectedTraffic(
+        ReplicaDirector director,
+        Partitions partitions,
+        TransactionRoutes routes,
+        Troubles.Disk disk)
         implements GroupTraffic {
     @Override
     public void received(NodeId from, long group, PeerMessage message, @Nullable Payload bytes)
@@ -54,6 +58,11 @@ record DirectedTraffic(ReplicaDirector director, Partitions partitions, Transact
     @Override
     public void received(TransactionMessage message) {
         routes.received(message);
+    }
+
+    @Override
+    public boolean isDiskFull() {
+        return disk.isFull().getAsBoolean();
     }
 
     @Override

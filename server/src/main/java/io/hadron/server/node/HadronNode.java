@@ -323,7 +323,7 @@ public final class HadronNode implements AutoCloseable {
                 .scheduleWithFixedDelay(
                         troubles::tick, Serving.TICK_MS, Serving.TICK_MS, TimeUnit.MILLISECONDS);
         gate.troubles(troubles);
-        readiness = serving;
+        readiness = troubles::readiness;
     }
 
     private void warmUp(NodeIdentity identity) {

@@ -106,7 +106,8 @@ record HostedGroups(
         ClusterMember member =
                 new ClusterMember(
                         self,
-                        new DirectedTraffic(director, partitions, routes),
+                        new DirectedTraffic(
+                                director, partitions, routes, Troubles.Disk.of(storage.store())),
                         couriers,
                         topics,
                         clock,

@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.server.admin.Readiness;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.Store;
 import java.util.List;
@@ -49,6 +50,16 @@ final class Troubles implements Supplier<@Nullable Failure> {
         boolean waits = disk.queuedWrites().getAsLong() > 0;
         stillTicks = waits && now == completed ? stillTicks + 1 : 0;
         completed = now;
+    }
+
+    /**
+     * A trouble of the disk is only a warning. A load balancer drops nodes that are not ready, and
+     * consumers and the commands that make room must still reach them.
+     */
+    Readiness readiness() {
+        Readiness now = serving.get();
+        Failure trouble = now.ready() ? get() : null;
+        return trouble == null ? now : new Readiness(true, trouble.getMessage());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.hadron.core.cluster.machine.LevelPlan;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.cluster.quorum.OnlyCopies.OnlyCopy;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.proto.ErrorCode;
@@ -32,6 +33,8 @@ final class StatusAnswers {
     /** The node property with the id of its process. */
     private static final String PID = "pid";
 
+    private static final Map<String, String> FULL = Map.of("space", "full");
+
     private final Requests.Node node;
 
     StatusAnswers(Requests.Node node) {
@@ -49,7 +52,9 @@ final class StatusAnswers {
             controller.members().forEach(member -> members.put(member.node(), member));
         }
         Map<NodeId, Set<Long>> stopped = node.cluster().stopped();
-        GroupCounts groups = groups(view, stopped);
+        List<NodeId> full =
+                view.nodes().stream().map(NodeInfo::id).filter(node.cluster()::isFull).toList();
+        GroupCounts groups = groups(view, stopped, full);
         StatusResponse.Builder response =
                 StatusResponse.newBuilder()
                         .setClusterId(String.valueOf(view.clusterId()))
@@ -62,6 +67,7 @@ final class StatusAnswers {
         for (NodeInfo info : view.nodes()) {
             response.addNodes(
                     status(view, info, members.get(info.id()), info.id().equals(leader))
+                            .putAllProperties(full.contains(info.id()) ? FULL : Map.of())
                             .setStopped(stopped.getOrDefault(info.id(), Set.of()).size()));
         }
         members.values().stream()
@@ -152,7 +158,8 @@ final class StatusAnswers {
      * Counts control groups by state. A stopped replica counts as missing, but not against the
      * majority: the log of stopped consumer groups goes on.
      */
-    private static GroupCounts groups(MetadataView view, Map<NodeId, Set<Long>> stopped) {
+    private static GroupCounts groups(
+            MetadataView view, Map<NodeId, Set<Long>> stopped, List<NodeId> full) {
         GroupCounts.Builder counts = GroupCounts.newBuilder();
         int leaderless = 0;
         int underReplicated = 0;
@@ -162,6 +169,7 @@ final class StatusAnswers {
                     group.replicas().stream()
                             .filter(id ->
                                     !isThere(view, group, id)
+                                            || (full.contains(id) && followsPartition(group, id))
                                             || stopped.getOrDefault(id, Set.of())
                                                     .contains(group.id().value()))
                             .toList();
@@ -181,6 +189,11 @@ final class StatusAnswers {
                 .setUnderReplicated(underReplicated)
                 .setUnavailable(unavailable)
                 .build();
+    }
+
+    /** Only these replicas fall behind on a full disk. */
+    private static boolean followsPartition(ControlGroup group, NodeId id) {
+        return group.kind() == ControlGroupKind.SPC && !group.leader().equals(id);
     }
 
     private static GroupTrouble.Builder trouble(

@@ -52,6 +52,8 @@ class AdminServerTest {
         assertThat(get("/ready").body()).isEqualTo("not ready: storage recovery\n");
         readiness = Readiness.READY;
         assertThat(get("/ready?x=1").statusCode()).isEqualTo(200);
+        readiness = new Readiness(true, "a full disk");
+        assertThat(get("/ready").body()).isEqualTo("ready\nwarning: a full disk\n");
         assertThat(get("/").body()).contains("/metrics");
         assertThat(get("/no").statusCode()).isEqualTo(404);
     }

@@ -118,6 +118,11 @@ class LogSurveyTest {
         public void peerChanged(NodeId peer, boolean up) {}
 
         @Override
+        public boolean isDiskFull() {
+            return false;
+        }
+
+        @Override
         public Set<Long> stopped() {
             return Set.of();
         }

@@ -16,9 +16,15 @@ class StoppedGroupsTest {
 
     private final List<NodeMessage> sent = new ArrayList<>();
     private volatile Set<Long> stopped = Set.of();
+    private volatile boolean full;
     private final StoppedGroups one =
-            new StoppedGroups(ONE, () -> stopped, (to, message) -> sent.add(message));
-    private final StoppedGroups two = new StoppedGroups(TWO, Set::of, (to, message) -> {});
+            new StoppedGroups(
+                    ONE,
+                    () -> new StoppedGroups.Report(stopped, full),
+                    (to, message) -> sent.add(message));
+    private final StoppedGroups two =
+            new StoppedGroups(
+                    TWO, () -> new StoppedGroups.Report(Set.of(), false), (to, message) -> {});
 
     private void deliver() {
         one.tick();
@@ -57,5 +63,16 @@ class StoppedGroupsTest {
         two.up(ONE);
         deliver();
         assertThat(two.all()).containsEntry(ONE, Set.of(4L));
+    }
+
+    @Test
+    void othersHearOfAFullDiskAndOfItsEnd() {
+        one.up(TWO);
+        two.up(ONE);
+        for (boolean now : new boolean[] {true, false}) {
+            full = now;
+            deliver();
+            assertThat(two.isFull(ONE)).isEqualTo(now);
+        }
     }
 }

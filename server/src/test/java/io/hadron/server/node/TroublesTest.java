@@ -76,6 +76,7 @@ class TroublesTest {
     void aFullDiskIsTold() {
         full = true;
         assertThat(after(0)).isEqualTo(ErrorCode.STORAGE_FULL);
-        assertThat(serving.get().ready()).as("consumers go on").isTrue();
+        assertThat(troubles.readiness().ready()).as("consumers go on").isTrue();
+        assertThat(troubles.readiness().reason()).isEqualTo("the disk of node 1 is full");
     }
 }

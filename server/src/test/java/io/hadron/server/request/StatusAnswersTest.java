@@ -84,6 +84,10 @@ class StatusAnswersTest {
     }
 
     private static StatusAnswers answers() {
+        return answers(SIGHT);
+    }
+
+    private static StatusAnswers answers(ClusterSight sight) {
         return new StatusAnswers(
                 new Requests.Node(
                         ONE,
@@ -100,7 +104,7 @@ class StatusAnswersTest {
                                     throw new IllegalStateException();
                                 },
                                 () -> null),
-                        SIGHT,
+                        sight,
                         new TopicRouter(
                                 new TopicPeers(ONE, MetadataState::genesis, (_, _) -> {}))));
     }
@@ -198,5 +202,31 @@ class StatusAnswersTest {
         assertThat(pages).isEqualTo(3);
         assertThat(found).hasSize(count).doesNotHaveDuplicates();
         assertThat(page(state, "1", "leader", 0, 7).getGroupsList()).hasSize(7);
+    }
+
+    @Test
+    void aFullFollowerIsMarkedAndMissing() {
+        ClusterSight full =
+                new ClusterSight() {
+                    @Override
+                    public boolean isFull(NodeId node) {
+                        return node.equals(TWO);
+                    }
+
+                    @Override
+                    public Map<NodeId, Set<Long>> stopped() {
+                        return Map.of();
+                    }
+
+                    @Override
+                    public List<MetadataCommand> plan(MetadataView view, Rebalancer.Limits limits) {
+                        return List.of();
+                    }
+                };
+        StatusResponse status = answers(full).status(state());
+        assertThat(status.getNodesList())
+                .extracting(node -> node.getPropertiesOrDefault("space", ""))
+                .containsExactly("", "full");
+        assertThat(status.getGroups().getTroubles(0).getMissingList()).containsExactly("2");
     }
 }
