@@ -19,6 +19,7 @@ public final class BatchFrame {
     private static final int ATTRIBUTES = 21;
     private static final int LAST_OFFSET_DELTA = 23;
     private static final int MAX_TIMESTAMP = 35;
+    private static final int CONTROL_FLAG = 0x20;
 
     /** Bytes that the length field does not count: the field itself and the base offset. */
     private static final int LENGTH_OVERHEAD = 12;
@@ -31,6 +32,10 @@ public final class BatchFrame {
 
     public static long lastOffset(ByteBuffer buffer, int at) {
         return buffer.getLong(at) + buffer.getInt(at + LAST_OFFSET_DELTA);
+    }
+
+    static boolean isControl(ByteBuffer buffer, int at) {
+        return (buffer.getShort(at + ATTRIBUTES) & CONTROL_FLAG) != 0;
     }
 
     /** Largest timestamp of the batch's records, in milliseconds. */

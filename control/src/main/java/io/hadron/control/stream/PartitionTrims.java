@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  * start of a batch. Shard thread only.
  */
 final class PartitionTrims {
+    /** Clocks of nodes never differ this much, unless one was wrong. */
+    private static final long WRONG_AHEAD_MS = 24 * 3_600_000;
+
     private final StreamController partition;
     private final StreamServices services;
 
@@ -31,7 +34,8 @@ final class PartitionTrims {
                         retention.size() == null ? Long.MAX_VALUE : retention.size().bytes(),
                         retention.time() == null
                                 ? Long.MIN_VALUE
-                                : services.clock().keptFrom(retention.time().toMillis()));
+                                : services.clock().keptFrom(retention.time().toMillis()),
+                        services.clock().wallMs() + WRONG_AHEAD_MS);
         ReplicaLog log = partition.log();
         Store store = partition.shard().store();
         long committed = log.committedEnd();

@@ -356,7 +356,7 @@ public final class MemoryStore implements Store {
         if (log != null) {
             boolean old = true;
             for (MemoryLog.StoredBatch batch : log.batches()) {
-                old &= batch.maxTimestampMs() < policy.minTimestampMs();
+                old &= !policy.isYoung(batch.bytes());
                 boolean go = old || rest > policy.maxBytes();
                 if (!go || batch.last() >= notBeyond) {
                     return Math.max(bounds.lowMark(), go ? batch.base() : keep);

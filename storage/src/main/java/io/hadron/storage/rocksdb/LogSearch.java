@@ -1,6 +1,5 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.BatchFrame;
 import io.hadron.storage.LogBounds;
 import io.hadron.storage.RetentionPolicy;
 import java.util.OptionalLong;
@@ -25,6 +24,11 @@ final class LogSearch {
     /** See {@link io.hadron.storage.Store#offsetForTime}. */
     OptionalLong offsetForTime(StoredLog log, long timestampMs, long endOffset)
             throws RocksDBException {
+        return firstYoung(log, RetentionPolicy.byAge(timestampMs), endOffset);
+    }
+
+    private OptionalLong firstYoung(StoredLog log, RetentionPolicy policy, long endOffset)
+            throws RocksDBException {
         LogBounds bounds = log.bounds();
         long limit = Math.min(endOffset, bounds.end());
         if (bounds.lowMark() >= limit) {
@@ -36,7 +40,7 @@ final class LogSearch {
                             cursor,
                             bounds.lowMark(),
                             limit,
-                            (at, bytes) -> at.maxTimestampSoFarMs() >= timestampMs);
+                            (at, bytes) -> at.maxTimestampSoFarMs() >= policy.minTimestampMs());
             if (base < 0) {
                 return OptionalLong.empty();
             }
@@ -45,8 +49,7 @@ final class LogSearch {
             boolean found = cursor.seek(base);
             while (found) {
                 cursor.readHead();
-                if (cursor.isDamaged()
-                        || BatchFrame.maxTimestampMs(cursor.head(), 0) >= timestampMs) {
+                if (cursor.isDamaged() || policy.isYoung(cursor.head())) {
                     return OptionalLong.of(base);
                 }
                 base = cursor.lastOffset() + 1;
@@ -65,7 +68,7 @@ final class LogSearch {
             return keep;
         }
         if (policy.minTimestampMs() != Long.MIN_VALUE) {
-            keep = offsetForTime(log, policy.minTimestampMs(), bounds.end()).orElse(bounds.end());
+            keep = firstYoung(log, policy, bounds.end()).orElse(bounds.end());
         }
         try (LogCursor cursor =
                 LogCursor.ofPositions(engine, log.group, bounds.lowMark(), bounds.end())) {
