@@ -213,6 +213,11 @@ final class Engine implements AutoCloseable {
         return db;
     }
 
+    /** For tests that hold a compaction up. */
+    @Nullable FlushPace pace() {
+        return pace;
+    }
+
     PayloadFiles payloads() {
         return payloads;
     }

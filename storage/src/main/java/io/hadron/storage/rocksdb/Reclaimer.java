@@ -122,10 +122,15 @@ final class Reclaimer {
         thread.start();
     }
 
-    void stop() throws InterruptedException {
+    /** Ends a running compaction, and prevents further ones. */
+    void cancel() {
         stopping = true;
         sinking.setCanceled(true);
         rewriting.setCanceled(true);
+    }
+
+    void stop() throws InterruptedException {
+        cancel();
         LockSupport.unpark(thread);
         thread.join();
         scope.close();
@@ -240,7 +245,7 @@ final class Reclaimer {
         }
         deletedBytes = 0;
         engine.flushMemtables();
-        compact(engine.log(), sinking);
+        compactLog();
         if (!stopping && engine.db().getLongProperty(engine.state(), TABLES) >= SWEEP_BYTES) {
             compact(engine.state(), sinking);
         }
@@ -298,6 +303,10 @@ final class Reclaimer {
                                     .setEnableBlobGarbageCollection(false)
                                     .build());
         }
+    }
+
+    void compactLog() throws RocksDBException {
+        compact(engine.log(), sinking);
     }
 
     private void compact(ColumnFamilyHandle family, CompactRangeOptions how)
