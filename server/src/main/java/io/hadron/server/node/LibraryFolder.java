@@ -12,12 +12,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has native libraries unpacked in the data directory if the directory for temporary files is
- * mounted noexec. Must run before the first library is loaded.
+ * missing, read-only, full or mounted noexec. Must run before the first library is loaded.
  */
 final class LibraryFolder {
     static final String NAME = "native-libraries";
 
     private static final Logger LOG = LoggerFactory.getLogger(LibraryFolder.class);
+
+    private static final long LIBRARY_BYTES = 32 << 20;
 
     /** LZ4 has no such setting, and falls back to its Java code. */
     private static final List<String> SETTINGS =
@@ -34,7 +36,7 @@ final class LibraryFolder {
         Path usual = Path.of(System.getProperty("java.io.tmpdir"));
         Path folder = data.resolve(NAME).toAbsolutePath();
         try {
-            if (allowsPrograms(usual) || !(mayCreate || Files.isDirectory(data))) {
+            if (isUsable(usual) || !(mayCreate || Files.isDirectory(data))) {
                 return;
             }
             Files.createDirectories(folder);
@@ -52,7 +54,19 @@ final class LibraryFolder {
             return;
         }
         SETTINGS.forEach(name -> System.getProperties().putIfAbsent(name, folder.toString()));
-        LOG.info("{} is mounted noexec: native libraries are unpacked in {}", usual, folder);
+        LOG.info(
+                "{} is missing, read-only, full or noexec: native libraries are unpacked in {}",
+                usual,
+                folder);
+    }
+
+    private static boolean isUsable(Path directory) {
+        try {
+            return allowsPrograms(directory)
+                    && directory.toFile().getUsableSpace() >= LIBRARY_BYTES;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static boolean allowsPrograms(Path directory) throws IOException {

@@ -35,6 +35,8 @@ class SurroundingsTest {
     @Test
     void aHangupStopsOnlyANodeInATerminal() throws Exception {
         try (NodeProcess node = new NodeProcess(folder.resolve("node"))) {
+            // The node needs no directory for temporary files.
+            node.jvm("-Djava.io.tmpdir=" + folder.resolve("missing"));
             // A build that runs under nohup would pass on that the signal is ignored.
             node.under("env", "--default-signal=HUP").start().signal("HUP");
             awaitLog(node, "SIGHUP is ignored");
