@@ -19,6 +19,14 @@ final class Hangup {
 
     /** Replaces the handler of the JVM, which ends the process without a message. */
     static void handle() {
+        handle("HUP", Hangup::received);
+        // Scripts for logrotate also use this signal, whose default is to kill the process.
+        handle(
+                "USR1",
+                () -> LOG.warn("SIGUSR1 is ignored: the node has no log file to open again"));
+    }
+
+    private static void handle(String name, Runnable action) {
         // By reflection: the compiler's warning about sun.misc.Signal cannot be suppressed.
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
@@ -26,15 +34,18 @@ final class Hangup {
             MethodHandle received =
                     MethodHandles.publicLookup()
                             .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
-                            .bindTo((Runnable) Hangup::received);
+                            .bindTo(action);
             signal.getMethod("handle", signal, handler)
                     .invoke(
                             null,
-                            signal.getConstructor(String.class).newInstance("HUP"),
+                            signal.getConstructor(String.class).newInstance(name),
                             MethodHandleProxies.asInterfaceInstance(
                                     handler, MethodHandles.dropArguments(received, 0, signal)));
         } catch (ReflectiveOperationException e) {
-            LOG.warn("SIGHUP will stop the node: this JVM does not let it handle the signal", e);
+            LOG.warn(
+                    "SIG{} will stop the node: this JVM does not let it handle the signal",
+                    name,
+                    e);
         }
     }
 

@@ -40,6 +40,8 @@ class SurroundingsTest {
             // A build that runs under nohup would pass on that the signal is ignored.
             node.under("env", "--default-signal=HUP").start().signal("HUP");
             awaitLog(node, "SIGHUP is ignored");
+            node.signal("USR1");
+            awaitLog(node, "SIGUSR1 is ignored");
             assertServes(node);
             node.kill();
 
