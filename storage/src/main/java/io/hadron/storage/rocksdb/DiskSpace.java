@@ -58,6 +58,7 @@ final class DiskSpace {
     synchronized void poll() throws IOException {
         if (fileStore == null) {
             fileStore = Files.getFileStore(dir);
+            shrink();
         }
         freeBytes = fileStore.getUsableSpace();
         SpaceState now = space.stateFor(freeBytes);
@@ -83,6 +84,15 @@ final class DiskSpace {
         released = true;
     }
 
+    /** The reserve may have been larger at the last start. */
+    private void shrink() throws IOException {
+        if (Files.exists(ballast)) {
+            try (FileChannel channel = FileChannel.open(ballast, StandardOpenOption.WRITE)) {
+                channel.truncate(space.reserve());
+            }
+        }
+    }
+
     private void refill() throws IOException {
         long size = Files.exists(ballast) ? Files.size(ballast) : 0;
         if (size >= space.reserve()) {
@@ -90,6 +100,7 @@ final class DiskSpace {
         }
         try (FileChannel channel =
                 FileChannel.open(ballast, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+
             ByteBuffer zeros = ByteBuffer.allocate(CHUNK);
             for (int i = 0; i < CHUNKS_AT_ONCE && size < space.reserve(); i++) {
                 zeros.clear().limit((int) Math.min(CHUNK, space.reserve() - size));
