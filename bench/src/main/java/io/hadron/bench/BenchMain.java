@@ -63,6 +63,11 @@ public final class BenchMain {
                     ? 5
                     : 1;
         });
-        return line.execute(args);
+        int code = line.execute(args);
+        if (code == 0 && System.out.checkError()) {
+            System.err.println("bench: cannot write to standard output; check its pipe or disk");
+            return 1;
+        }
+        return code;
     }
 }

@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Tests the command line, and the names in its output that scripts rely on. */
 class BenchMainTest {
@@ -87,5 +88,36 @@ class BenchMainTest {
                 .contains("0.80 s per million")
                 .contains("all 2000000 records, once and in order")
                 .contains("io.hadron.Oops");
+    }
+
+    @Test
+    void everyCommandTakesJson() {
+        new CommandLine(BenchMain.class)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .getSubcommands()
+                .forEach((name, command) -> {
+                    if (!command.getCommandSpec().usageMessage().hidden()) {
+                        Object form =
+                                command.getParent()
+                                        .parseArgs(name, "-o", "json")
+                                        .subcommand()
+                                        .matchedOption("--output")
+                                        .getValue();
+                        assertThat(form).as(name).hasToString("JSON");
+                    }
+                });
+    }
+
+    @Test
+    void aResultThatCannotBeWrittenIsAFailure() {
+        PrintStream out = System.out;
+        PrintStream closed = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
+        closed.close();
+        try {
+            System.setOut(closed);
+            assertThat(BenchMain.run("--help")).isEqualTo(1);
+        } finally {
+            System.setOut(out);
+        }
     }
 }

@@ -64,6 +64,12 @@ public abstract class FeatureCommand implements Callable<Integer> {
                 }
             }
         }
+        print(rates);
+        return 0;
+    }
+
+    /** Prints the median of each variant. */
+    void print(Map<String, List<Double>> rates) {
         rates.values().forEach(Collections::sort);
         double baseline = rates.values().iterator().next().get(rounds / 2);
         rates.forEach((variant, all) ->
@@ -86,7 +92,6 @@ public abstract class FeatureCommand implements Callable<Integer> {
                                 all.getLast(),
                                 all.get(rounds / 2) / baseline)));
         output.json(Map.of("variants", results));
-        return 0;
     }
 
     private double measure(HadronClient client, String variant) throws InterruptedException {
