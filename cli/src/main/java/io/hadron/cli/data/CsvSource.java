@@ -31,6 +31,9 @@ final class CsvSource implements EventSource {
             "; if a title or a comment stands above the header, pass over it with --skip-lines N";
     private static final String SEPARATORS = ",;\t|";
 
+    /** A lone # and #17 are usual as the name and the value of a column of numbers. */
+    private static final Pattern COMMENT = Pattern.compile("#+ |#+\\p{L}+:? |//");
+
     private final LineReader lines;
     private final int longestRow;
     private final Function<byte[], Event> toEvent;
@@ -42,6 +45,7 @@ final class CsvSource implements EventSource {
     private boolean spaced;
 
     private boolean pastFirstRow;
+    private boolean saidComment;
     private List<String> columns = List.of();
     private CharBuffer unread = CharBuffer.allocate(0);
     private long position;
@@ -138,7 +142,7 @@ final class CsvSource implements EventSource {
             names.removeLast();
         }
         columns = names;
-        if (bare.startsWith("# ") || bare.startsWith("//")) {
+        if (!names.isEmpty() && COMMENT.matcher(names.getFirst()).lookingAt()) {
             say.accept(
                     "Line "
                             + position
@@ -232,6 +236,13 @@ final class CsvSource implements EventSource {
                             + " seems to have more"
                             + TITLE
                             + ".");
+        }
+        if (!saidComment && COMMENT.matcher(cells.getFirst()).lookingAt()) {
+            saidComment = true;
+            say.accept(
+                    "Line "
+                            + position
+                            + " looks like a comment, but is published as a row; remove comments from the file.");
         }
         pastFirstRow = true;
         ObjectNode row = Json.object();
