@@ -65,13 +65,18 @@ class KeptFilesTest {
         assertThat(written).hasSize(BATCHES);
         int images = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
-            Random random = new Random(seed);
+            Random random = new Random(seed * 0x9E3779B97F4A7C15L);
             for (Path original : contents(whole).keySet()) {
                 Fixture image = whole.killedCopy(dir.resolve("image-" + images++));
                 Path file = image.config.dir().resolve(whole.config.dir().relativize(original));
                 byte[] bytes = Files.readAllBytes(file);
                 int from = seed == 0 ? 0 : 512 * random.nextInt(Math.ceilDiv(bytes.length, 512));
-                Arrays.fill(bytes, from, Math.min(bytes.length, from + 512), (byte) 0);
+                int lost = seed == 0 ? 512 : List.of(0, 512, 4096).get(random.nextInt(3));
+                if (lost == 0) {
+                    from = random.nextInt(bytes.length);
+                    bytes[from] ^= (byte) (1 << random.nextInt(8));
+                }
+                Arrays.fill(bytes, from, Math.min(bytes.length, from + lost), (byte) 0);
                 Files.write(file, bytes);
                 judge(image, written, "seed " + seed + ", " + file + " at " + from);
             }
