@@ -1,0 +1,30 @@
+# promtool test rules alerts-test.yaml
+rule_files: [alerts.yaml]
+
+tests:
+  - name: two nodes vanish, one after the other
+    interval: 1m
+    input_series:
+      - {series: 'up{job="hadron", instance="a"}', values: 1 1 stale}
+      - {series: 'up{job="hadron", instance="b"}', values: 1 1 1 1 1 0 0 0 stale}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: HadronAllNodesGone, exp_alerts: []}
+      - eval_time: 7m
+        alertname: HadronAllNodesGone
+        exp_alerts: &gone
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "No node of Hadron answers, or none is found. Check the nodes and the scrape configuration."
+      - {eval_time: 20m, alertname: HadronAllNodesGone, exp_alerts: *gone}
+
+  - name: the first error of a node counts, for ten minutes
+    interval: 1m
+    input_series:
+      - {series: 'hadron_errors_total{instance="a", code="INTERNAL"}', values: _ _ 1x20}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: HadronErrors
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, code: INTERNAL}
+            exp_annotations: {summary: "a answers with INTERNAL. Read its log."}
+      - {eval_time: 15m, alertname: HadronErrors, exp_alerts: []}
