@@ -41,6 +41,12 @@ public final class Requester implements AutoCloseable {
     /** After this time without a leader, the requester asks other nodes for it. */
     private static final long ASK_AROUND_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /**
+     * An attempt with a larger command waits for the whole timeout. The usual limit of a call may
+     * end while the leader applies the command, and each repetition would add to its work.
+     */
+    private static final int LARGE_BYTES = 64 << 10;
+
     private final LeaderLink link;
     private final RaftView view;
     private final ClientId client = ClientId.randomId();
@@ -192,6 +198,7 @@ public final class Requester implements AutoCloseable {
                             .setCallId(callIds.incrementAndGet())
                             .setMessage(message)
                             .setType(type)
+                            .setTimeoutMs(message.size() > LARGE_BYTES ? timeoutMs : 0)
                             .build();
             unanswered.incrementAndGet();
             CompletableFuture<?> _ =
@@ -201,8 +208,7 @@ public final class Requester implements AutoCloseable {
 
         private @Nullable RaftPeer target() {
             if (where == Where.HERE) {
-                // Ratis lets a sole member read before it has applied its whole log.
-                return view.leads() && !view.leadsReady() ? null : link.self();
+                return isTooEarly() ? null : link.self();
             }
             RaftPeer known = hint;
             hint = null;
@@ -210,9 +216,15 @@ public final class Requester implements AutoCloseable {
             return known != null ? known : link.target(anybody);
         }
 
+        /** Ratis lets a sole member read before it has applied its whole log. */
+        private boolean isTooEarly() {
+            return where == Where.HERE && view.leads() && !view.leadsReady();
+        }
+
         private void answered(
                 int mine, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
-            if (reply != null && reply.isSuccess()) {
+            // This node may have been elected since the request was sent.
+            if (reply != null && reply.isSuccess() && !isTooEarly()) {
                 result.complete(reply);
                 return;
             }

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -18,6 +20,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +100,9 @@ public final class LeaderLink implements AutoCloseable {
             if (target.getId().equals(server.getId())) {
                 return server.submitClientRequestAsync(request);
             }
+            if (request.getTimeoutMs() > 0) {
+                return sendAlone(addresses.locate(target), request);
+            }
             Remote remote = remote(target);
             return remote.rpc()
                     .sendRequestAsyncUnordered(request)
@@ -108,6 +114,18 @@ public final class LeaderLink implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Ratis has one time limit for all calls of a connection, so this request gets its own. */
+    private CompletableFuture<RaftClientReply> sendAlone(
+            RaftPeer target, RaftClientRequest request) {
+        RaftProperties patient = new RaftProperties(properties);
+        RaftClientConfigKeys.Rpc.setRequestTimeout(
+                patient, TimeDuration.valueOf(request.getTimeoutMs(), TimeUnit.MILLISECONDS));
+        Remote remote = connect(target, patient);
+        return remote.rpc()
+                .sendRequestAsyncUnordered(request)
+                .whenComplete((_, _) -> closeLater(remote));
     }
 
     /**
@@ -141,12 +159,16 @@ public final class LeaderLink implements AutoCloseable {
         if (known != null) {
             drop(target.getId(), known);
         }
+        Remote made = connect(target, properties);
+        remotes.put(target.getId(), made);
+        return made;
+    }
+
+    private static Remote connect(RaftPeer target, RaftProperties properties) {
         ClientId client = ClientId.randomId();
         RaftClientRpc rpc = new GrpcFactory(new Parameters()).newRaftClientRpc(client, properties);
         rpc.addRaftPeers(List.of(target));
-        Remote made = new Remote(target.getAddress(), client, rpc);
-        remotes.put(target.getId(), made);
-        return made;
+        return new Remote(target.getAddress(), client, rpc);
     }
 
     private void drop(RaftPeerId id, Remote failed) {
@@ -155,8 +177,12 @@ public final class LeaderLink implements AutoCloseable {
                 return;
             }
         }
+        closeLater(failed);
+    }
+
+    private static void closeLater(Remote remote) {
         // Closing waits for the connection's thread, which may be this one.
-        Thread.ofVirtual().name("crc-link-close").start(() -> close(failed));
+        Thread.ofVirtual().name("crc-link-close").start(() -> close(remote));
     }
 
     private static void close(Remote remote) {

@@ -121,7 +121,8 @@ class ControllerImagesTest {
             }
         }
         try (RunningController node = RunningController.reopen(dir)) {
-            assertThat(node.controller.current().streams()).hasSizeBetween(EARLY_STREAMS, STREAMS);
+            assertThat(node.controller.current().streams().size())
+                    .isBetween(EARLY_STREAMS, STREAMS);
             node.run(new AllocateProducerIds(1));
         }
     }
