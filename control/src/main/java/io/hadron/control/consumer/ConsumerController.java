@@ -79,7 +79,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
                         shard,
                         services.logs(),
                         this);
-        this.givenUp = new GivenUpGroups(partition.place(), log, shard);
+        this.givenUp = new GivenUpGroups(partition.place(), log, services.logs().reader().heap());
         this.journal = new ConsumerJournal(log, shard, services.logs().reader(), givenUp::because);
         this.leader = new LeadingMachine(journal, givenUp, partition, services, new Effects());
         this.deadLetters =
@@ -109,7 +109,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
                         channels,
                         services.memory(),
                         directory,
-                        new HeapLimit(leader, partition, services.logs().reader().backlog()));
+                        new HeapLimit(leader, partition));
         this.participant = new GroupParticipant(log, leader, partition);
         this.pipelineServices =
                 new PipelineServices(

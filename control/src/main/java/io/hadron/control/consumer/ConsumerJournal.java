@@ -6,19 +6,18 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.pipeline.PipelineLog;
 import io.hadron.control.session.HeapPayload;
+import io.hadron.control.shard.HeapOverfilledException;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.MalformedConsumerDataException;
-import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +44,7 @@ final class ConsumerJournal implements PipelineLog {
     private final Shard shard;
     private final LogReader reader;
     private final ConsumerSnapshots snapshots;
+    private final MachineHeap heap;
     private final OnLost onLost;
     private final FreshRecords fresh = new FreshRecords();
     private ConsumerSnapshots.Machines machines;
@@ -52,11 +52,6 @@ final class ConsumerJournal implements PipelineLog {
 
     /** The machine has replayed all records below this offset. Not maintained while it leads. */
     private long applied;
-
-    /** The bytes that the node counts for the backlog of this replica. */
-    private long countedBytes;
-
-    private int countedPipelines;
 
     private boolean leading;
     private boolean stale;
@@ -82,6 +77,7 @@ final class ConsumerJournal implements PipelineLog {
         this.reader = reader;
         this.onLost = onLost;
         this.snapshots = new ConsumerSnapshots(log, shard);
+        this.heap = new MachineHeap(log, snapshots, reader.heap());
         this.machines = ConsumerSnapshots.Machines.create();
         try {
             rebuild(StoredState.onDisk(shard.store(), log.group()));
@@ -128,7 +124,9 @@ final class ConsumerJournal implements PipelineLog {
     /** Another replica's log and state have replaced those of this one. */
     void replaced(StoredState state) {
         fresh.clear();
-        tryRebuild(state);
+        if (!lost) {
+            tryRebuild(state);
+        }
     }
 
     /**
@@ -154,29 +152,20 @@ final class ConsumerJournal implements PipelineLog {
     private void rebuild(StoredState state) {
         stale = false;
         machines = ConsumerSnapshots.Machines.create(); // the heap may not hold the state twice
-        machines = snapshots.load(state);
-        applied = snapshots.end();
-        countBacklog();
+        heap.count(machines);
+        try {
+            machines = snapshots.load(state, heap::loading);
+            applied = snapshots.end();
+            heap.replayed(machines, applied);
+        } catch (HeapOverfilledException _) {
+            unload();
+        }
     }
 
-    private void countBacklog() {
-        long bytes = 0;
-        PipelineMachine pipelines = machines.pipelines();
-        if (!closed && pipelines.isUsed()) {
-            for (ObjectId id : pipelines.pipelines()) {
-                bytes += Objects.requireNonNull(pipelines.view(id)).openBytes();
-            }
-        }
-        if (!closed) {
-            for (ObjectId id : machines.groups().groups()) {
-                bytes += Objects.requireNonNull(machines.groups().report(id)).heapBytes();
-            }
-        }
-        int count = closed ? 0 : pipelines.pipelines().size();
-        reader.backlog().addPipelines(count - countedPipelines);
-        countedPipelines = count;
-        reader.backlog().add(bytes - countedBytes);
-        countedBytes = bytes;
+    /** Frees the heap, so that the rest of the node goes on. The stored state stays as it is. */
+    private void unload() {
+        machines = ConsumerSnapshots.Machines.create();
+        lose(StopReason.TOO_LARGE, null);
     }
 
     /** Gives the machine up. The log goes on, since the leader counts this replica for commits. */
@@ -206,7 +195,6 @@ final class ConsumerJournal implements PipelineLog {
     private void follow(long end) {
         if (!leading && !closed && !stale && !damaged && !lost) {
             boolean _ = catchUp(end);
-            countBacklog();
             if (!lost && snapshots.isDue(machines)) {
                 snapshots.take(machines, applied);
                 snapshots.committed(applied);
@@ -221,7 +209,7 @@ final class ConsumerJournal implements PipelineLog {
         while (applied < end) {
             StoredBatch known = fresh.from(applied);
             if (known == null) {
-                if (!replay(Math.min(end, fresh.firstOffset()))) {
+                if (!replay(Math.min(end, fresh.firstOffset())) || !fits()) {
                     return false;
                 }
             } else if (known.lastOffset() >= end) {
@@ -230,7 +218,17 @@ final class ConsumerJournal implements PipelineLog {
                 return false;
             }
         }
-        return true;
+        return fits();
+    }
+
+    private boolean fits() {
+        try {
+            heap.replayed(machines, applied);
+            return true;
+        } catch (HeapOverfilledException _) {
+            unload();
+            return false;
+        }
     }
 
     /** False if the batch contradicts the machine's state. */
@@ -350,7 +348,7 @@ final class ConsumerJournal implements PipelineLog {
     /** Appends a record of consumer groups. */
     void append(byte[] record, long timestampMs) {
         machines.pipelines().passed(record.length);
-        countBacklog();
+        heap.count(machines);
         appendRecord(record, timestampMs);
     }
 
@@ -363,7 +361,7 @@ final class ConsumerJournal implements PipelineLog {
     /** Takes a leader's snapshot. It is stored once all records appended so far are committed. */
     @Override
     public void takeSnapshotIfDue() {
-        countBacklog();
+        heap.count(machines);
         if (snapshots.isDue(machines)) {
             beforeSnapshot.run();
             snapshots.take(machines, log.endOffset());
@@ -372,7 +370,7 @@ final class ConsumerJournal implements PipelineLog {
 
     void close() {
         closed = true;
-        countBacklog();
+        heap.close();
         fresh.clear();
     }
 }

@@ -7,10 +7,12 @@ import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.storage.StoreOp;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,9 +70,10 @@ final class ConsumerSnapshots {
     /**
      * The machines as of a stored snapshot.
      *
+     * @param onGrowth gets the heap that the state takes at least; it may throw to end the loading
      * @throws MalformedConsumerDataException if the snapshot is damaged
      */
-    Machines load(StoredState state) {
+    Machines load(StoredState state, LongConsumer onGrowth) {
         forget();
         byte[] applied = state.get(APPLIED);
         if (applied == null) {
@@ -91,6 +94,11 @@ final class ConsumerSnapshots {
         end = header.getLong();
         chunksOnDisk = header.getInt();
         pipelineChunksOnDisk = header.remaining() >= Integer.BYTES ? header.getInt() : 0;
+        // All chunks but the last are full, and state is larger in the heap than on disk.
+        long groupBytes = Math.max(0L, chunksOnDisk - 1) * CHUNK_BYTES;
+        long pipelineBytes = Math.max(0L, pipelineChunksOnDisk - 1) * CHUNK_BYTES;
+        bytes = groupBytes + pipelineBytes;
+        onGrowth.accept(3 * groupBytes + pipelineBytes * 3 / 2);
         ByteBuffer groups = read(state, GROUPS, chunksOnDisk);
         ByteBuffer pipelines = read(state, PIPELINES, pipelineChunksOnDisk);
         bytes = (long) groups.remaining() + pipelines.remaining();
@@ -98,20 +106,22 @@ final class ConsumerSnapshots {
                 ConsumerMachine.restore(groups),
                 pipelineChunksOnDisk == 0
                         ? PipelineMachine.create()
-                        : PipelineMachine.restore(pipelines));
+                        : PipelineMachine.restore(pipelines, onGrowth));
     }
 
     private static ByteBuffer read(StoredState state, byte part, int chunks) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        List<byte[]> all = new ArrayList<>();
         for (int i = 0; i < chunks; i++) {
             byte[] chunk = state.get(chunkKey(part, i));
             if (chunk == null) {
                 throw new MalformedConsumerDataException(
                         "chunk " + i + " of the snapshot is missing");
             }
-            bytes.writeBytes(chunk);
+            all.add(chunk);
         }
-        return ByteBuffer.wrap(bytes.toByteArray());
+        ByteBuffer bytes = ByteBuffer.allocate(all.stream().mapToInt(chunk -> chunk.length).sum());
+        all.forEach(bytes::put);
+        return bytes.flip();
     }
 
     /** Whether the log since the last snapshot takes long enough to replay for a new one. */
@@ -121,6 +131,11 @@ final class ConsumerSnapshots {
                 ? machines.groups.bytesSinceSnapshot() + machines.pipelines.weightSinceSnapshot()
                         > Math.max(least, 2 * bytes)
                 : machines.groups.snapshotDue(least);
+    }
+
+    /** The size of the last snapshot. */
+    long bytes() {
+        return bytes;
     }
 
     /** The end of the loaded snapshot. */

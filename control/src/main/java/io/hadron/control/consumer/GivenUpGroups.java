@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
+import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.replication.StopReason;
@@ -23,13 +24,15 @@ final class GivenUpGroups {
     private final PartitionPlace place;
     private final ReplicaLog log;
     private final Shard shard;
+    private final HeapAccount heap;
     private volatile @Nullable StopReason reason;
     private long leaveMs = LEAVE_MS;
 
-    GivenUpGroups(PartitionPlace place, ReplicaLog log, Shard shard) {
+    GivenUpGroups(PartitionPlace place, ReplicaLog log, HeapAccount heap) {
         this.place = place;
         this.log = log;
-        this.shard = shard;
+        this.shard = log.shard();
+        this.heap = heap;
     }
 
     /** Any thread. */
@@ -80,7 +83,7 @@ final class GivenUpGroups {
                 "the consumer groups of " + place + " " + text(why));
     }
 
-    private static String text(StopReason why) {
+    private String text(StopReason why) {
         return switch (why) {
             case LOG_LOST, DIVERGED_BELOW_COMMIT ->
                     "are ahead of the partition, which has lost records; they are not served."
@@ -98,7 +101,8 @@ final class GivenUpGroups {
                             + " had no effect. Report it as a defect";
             case TOO_LARGE ->
                     "are not served by this node until it is restarted with more heap: their state is larger"
-                            + " than it can hold";
+                            + " than it can hold. Set HADRON_HEAP="
+                            + heap.neededHeap();
             case DEPOSED, ESTABLISH_REFUSED, NOT_COUNTED, DELETED, STORAGE_FAILED, SHUTDOWN ->
                     "are not served here";
         };

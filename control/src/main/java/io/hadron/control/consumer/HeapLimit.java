@@ -1,6 +1,5 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.shard.BacklogMemory;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.HeadLimit;
@@ -26,22 +25,20 @@ final class HeapLimit implements HeadLimit {
 
     private final LeadingMachine leader;
     private final StreamController partition;
-    private final BacklogMemory memory;
+
     private boolean waits;
     private long retries;
 
-    HeapLimit(LeadingMachine leader, StreamController partition, BacklogMemory memory) {
+    HeapLimit(LeadingMachine leader, StreamController partition) {
         this.leader = leader;
         this.partition = partition;
-        this.memory = memory;
     }
 
     @Override
     public long of(ObjectId group, long head) {
         GroupReport report = leader.machine().report(group);
         long own = report == null ? 0 : report.heapBytes();
-        long fit =
-                memory.room(partition.log().sizes().heapBytes(), own) / GroupReport.MESSAGE_BYTES;
+        long fit = partition.heap().backlogRoom(own) / GroupReport.MESSAGE_BYTES;
         if (own == 0) {
             return head + Math.max(fit, LEAST_MESSAGES);
         }

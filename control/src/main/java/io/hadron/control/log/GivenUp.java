@@ -126,7 +126,7 @@ final class GivenUp {
                             + " replica has stopped until this node is restarted. Other groups are"
                             + " not affected. Report this as a defect";
             case TOO_LARGE ->
-                    "the state that must be copied from another node does not fit into"
+                    "its state does not fit into"
                             + " this node's heap; this replica has stopped. Restart the node with"
                             + " more heap (HADRON_HEAP)";
             case DEPOSED, ESTABLISH_REFUSED, NOT_COUNTED, DELETED, STORAGE_FAILED, SHUTDOWN -> "";

@@ -5,7 +5,7 @@ import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.OutOfBuffersException;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
-import io.hadron.control.shard.BacklogMemory;
+import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.storage.ReadOutcome;
@@ -25,7 +25,7 @@ public final class LogReader {
     private static final long RETRY_MS = 2;
     private static final BufferPool ON_HEAP = bytes -> new HeapPayload(ByteBuffer.allocate(bytes));
 
-    private final BacklogMemory backlog = new BacklogMemory();
+    private final HeapAccount heap = new HeapAccount();
     private final Store store;
     private final BufferPool buffers;
     private final DiskReads readers;
@@ -239,7 +239,7 @@ public final class LogReader {
     }
 
     /** The heap for the state that replicas build from the records that they read. */
-    public BacklogMemory backlog() {
-        return backlog;
+    public HeapAccount heap() {
+        return heap;
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.control.log;
 
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
+import io.hadron.control.shard.HeapOverfilledException;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.shard.Tail;
@@ -164,7 +165,9 @@ public final class ReplicaLog {
         fullDisk.established(designation.establishedTerm());
         disk.keepTail(cached || !members.isEmpty());
         RuntimeException bad = givenUp.designated(designation);
-        if (bad != null) {
+        if (bad instanceof HeapOverfilledException) {
+            fail(StopReason.TOO_LARGE, bad);
+        } else if (bad != null) {
             fail(StopReason.DAMAGED, bad);
             damage.found(new ReadResult.Damaged(disk.lowMark(), bad.toString()), members.size());
         } else {
@@ -247,6 +250,8 @@ public final class ReplicaLog {
             effects.forEach(this.effects::perform);
         } catch (InvariantViolation | IllegalArgumentException e) {
             fail(StopReason.CONTRADICTED, e);
+        } catch (HeapOverfilledException e) {
+            fail(StopReason.TOO_LARGE, e);
         }
     }
 

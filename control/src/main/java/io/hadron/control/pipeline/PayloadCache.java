@@ -4,6 +4,7 @@ import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
+import io.hadron.control.shard.HeapAccount.Use;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
@@ -29,6 +30,9 @@ final class PayloadCache {
     private static final long MOST_BYTES = 16L << 20;
     private static final long IDLE_MS = 5_000;
     private static final long RETRY_MS = 20;
+
+    /** The share of the heap for the caches of all partitions. */
+    private static final int HEAP_SHARE = 12;
 
     /** The share of a replication message that one read from disk takes. */
     private static final int READ_SHARE = 4;
@@ -59,7 +63,9 @@ final class PayloadCache {
                 || !PipelineRecords.payloads(record).hasRemaining()) {
             return;
         }
-        while (bytes + size > MOST_BYTES || !memory.tryTake(size)) {
+        while (bytes + size > MOST_BYTES
+                || reader.heap().used(Use.CACHE) + size > log.sizes().heapBytes() / HEAP_SHARE
+                || !memory.tryTake(size)) {
             if (records.isEmpty()) {
                 return;
             }
@@ -67,6 +73,7 @@ final class PayloadCache {
         }
         records.put(offset, record);
         bytes += size;
+        reader.heap().add(Use.CACHE, size);
         used = true;
         sweepLater();
     }
@@ -74,6 +81,7 @@ final class PayloadCache {
     private void evict() {
         int size = records.pollFirstEntry().getValue().remaining();
         bytes -= size;
+        reader.heap().add(Use.CACHE, -size);
         memory.giveBack(size);
     }
 

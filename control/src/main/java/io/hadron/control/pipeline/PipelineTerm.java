@@ -322,6 +322,8 @@ public final class PipelineTerm {
     private @Nullable String problem(ObjectId pipeline) {
         StartPump pump = pumps.get(pipeline);
         String reading = pump == null ? null : pump.problem();
-        return reading != null ? reading : outputs.problem(pipeline);
+        // Outputs that wait also fill the heap, and then they are the cause.
+        String writing = outputs.problem(pipeline);
+        return writing != null ? writing : reading;
     }
 }

@@ -88,15 +88,13 @@ final class StartPump {
      */
     private int room(PipelineView view) {
         long own = view.openBytes();
-        long fit =
-                writer.services.reader().backlog().room(writer.log.sizes().heapBytes(), own)
-                        / view.instanceBytes();
+        long fit = partition.heap().backlogRoom(own) / view.instanceBytes();
         return (int) Math.min(view.room(), own == 0 ? Math.max(1, fit) : fit);
     }
 
     /** Returns the part of this pipeline and partition in a share of the heap. */
     private long part(int share) {
-        return writer.services.reader().backlog().part(writer.log.sizes().heapBytes() / share);
+        return partition.heap().pipelinePart(share);
     }
 
     private boolean isHeld(PipelineView view) {
@@ -110,8 +108,7 @@ final class StartPump {
         if (view == null || busy || !partition.isServing()) {
             return;
         }
-        writer.machine.forget(
-                id, (int) Math.min(Integer.MAX_VALUE, part(HISTORY_SHARE) / view.instanceBytes()));
+        writer.machine.forget(id, view.historyWithin(part(HISTORY_SHARE)));
         if (view.graph().revision() != revision) {
             revision = view.graph().revision();
             triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();

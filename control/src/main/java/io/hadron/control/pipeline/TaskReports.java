@@ -7,6 +7,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.InputEvent;
+import io.hadron.core.pipeline.Note;
 import io.hadron.core.pipeline.PipelineEntry;
 import io.hadron.core.pipeline.PipelineLimits;
 import io.hadron.core.pipeline.TaskDesk;
@@ -197,7 +198,7 @@ final class TaskReports {
                         worker,
                         report.getToken(),
                         report.getTookMs(),
-                        reason,
+                        writer.partition.heap().isBacklogOutgrown() ? Note.NOT_KEPT : reason,
                         delayMs,
                         writer.nowMs());
         if (live) {

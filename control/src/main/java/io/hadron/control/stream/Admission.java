@@ -58,6 +58,12 @@ final class Admission {
                     return;
                 }
             }
+            Failure full = partition.isServing() ? partition.heap().refusal(call.batch()) : null;
+            if (full != null) {
+                call.release().run();
+                call.answer().refused(AppendRefusal.BACKPRESSURE, full);
+                return;
+            }
             outcome = judge(call);
             if (known != null
                     && ids != null
@@ -91,6 +97,7 @@ final class Admission {
                 } else {
                     await(call, appended.baseOffset(), appended.lastOffset(), false);
                 }
+                partition.heap().count();
             }
             case AppendOutcome.Duplicate first -> {
                 await(call, first.baseOffset(), first.lastOffset(), true);

@@ -2,6 +2,7 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.shard.HeapOverfilledException;
 import io.hadron.core.machine.StateTable;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.partition.ids.BatchIds;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class IdState {
     private static final byte PREFIX = 'i';
 
+    private static final int MOST_IDS_IN_A_ROW = 1_024;
+
     private final ReplicaLog log;
     private final Dedupe.IdKind kind;
     private final IdIndex index;
@@ -37,19 +40,29 @@ public final class IdState {
      * Loads the state.
      *
      * @throws IllegalArgumentException if it is malformed
+     * @throws HeapOverfilledException if the heap does not hold it
      */
-    IdState(ReplicaLog log, Dedupe.IdKind kind, StoredState state) {
+    IdState(ReplicaLog log, Dedupe.IdKind kind, StoredState state, PartitionHeap heap) {
         this.log = log;
         this.kind = kind;
         this.index = IdIndex.create(kind, new Rows());
         this.loadedEnd = ProducerState.applied(state);
+        long[] skippedBytes = {0};
         try {
             state.forEach(
                     new byte[] {PREFIX},
                     (key, value) -> {
-                        index.restore(ByteBuffer.wrap(key).getLong(1), value);
+                        if (skippedBytes[0] == 0
+                                && heap.holdsIds(index.peakBytes(MOST_IDS_IN_A_ROW))) {
+                            index.restore(ByteBuffer.wrap(key).getLong(1), value);
+                        } else {
+                            skippedBytes[0] += value.length;
+                        }
                         return true;
                     });
+            if (skippedBytes[0] > 0) {
+                throw heap.giveUp(index.bytes() + 2 * skippedBytes[0]);
+            }
             index.remove(loadedEnd, Long.MAX_VALUE);
         } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
             throw new IllegalArgumentException("the stored ids are malformed", e);

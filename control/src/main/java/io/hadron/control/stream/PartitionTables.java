@@ -2,6 +2,8 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.shard.HeapAccount.Use;
+import io.hadron.control.shard.HeapOverfilledException;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.Dedupe;
@@ -47,14 +49,15 @@ final class PartitionTables {
         try {
             loadIds(state);
             producers.load(state, machine, transactions, ids, clock.millis());
-        } catch (InvariantViolation | IllegalArgumentException e) {
+        } catch (InvariantViolation | IllegalArgumentException | HeapOverfilledException e) {
             log.unreadable(e);
         }
     }
 
     private void loadIds(StoredState state) {
         Dedupe dedupe = partition.spec().dedupe();
-        ids = dedupe == null ? null : new IdState(log, dedupe.ids(), state);
+        ids = null; // if the loading fails, old ids must not be stored into the new state
+        ids = dedupe == null ? null : new IdState(log, dedupe.ids(), state, partition.heap());
     }
 
     TransactionState transactions() {
@@ -108,6 +111,9 @@ final class PartitionTables {
     /** Forgets idle producers and old ids, stores the tables, and frees unused pages. */
     void tidy() {
         machine.expireProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
+        if (partition.heap().isFullFor(Use.PRODUCERS)) {
+            machine.evictProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
+        }
         expireIds();
         checkpoint();
         transactions.evict();

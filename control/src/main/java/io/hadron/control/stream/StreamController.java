@@ -42,6 +42,7 @@ public final class StreamController implements LogListener {
     private long endWhenServing;
     private final List<PartitionReader> waiting = new ArrayList<>();
     private final ReplicaLog log;
+    private final PartitionHeap heap;
     private final PartitionTables tables;
     private final EarlyCalls early;
     private final PartitionTrims trims;
@@ -75,7 +76,9 @@ public final class StreamController implements LogListener {
         StoredState state = StoredState.atOpening(shard.store(), group);
         long applied = ProducerState.appliedIfReadable(state);
         this.log = new ReplicaLog(group, true, applied, state, shard, services.logs(), this);
+        this.heap = new PartitionHeap(this, machine, services.logs().reader().heap());
         this.tables = new PartitionTables(this, machine, state, services);
+        heap.count();
     }
 
     public void configure(StreamSpec changed) {
@@ -238,6 +241,7 @@ public final class StreamController implements LogListener {
     @Override
     public void committed(long end) {
         tables.committed(end);
+        heap.count();
         if (serving) {
             admission.committed(end);
             wake();
@@ -270,6 +274,7 @@ public final class StreamController implements LogListener {
     @Override
     public void replaced(StoredState state) {
         tables.replaced(state);
+        heap.count();
     }
 
     // ------------------------------------------------------------------ the end of a term
@@ -369,6 +374,7 @@ public final class StreamController implements LogListener {
             return; // the partition may have a new controller already
         }
         tables.tidy();
+        heap.count();
         if (serving) {
             trimTo(intents().floor());
             trims.enforce(spec.retention());
@@ -412,6 +418,7 @@ public final class StreamController implements LogListener {
         closed = true;
         early.drain();
         log.close(reason);
+        heap.close();
     }
 
     // ------------------------------------------------------------------ views
@@ -426,6 +433,10 @@ public final class StreamController implements LogListener {
 
     StreamSpec spec() {
         return spec;
+    }
+
+    public PartitionHeap heap() {
+        return heap;
     }
 
     public Shard shard() {

@@ -126,6 +126,12 @@ public final class TransactionChannel {
                             + TransactionLimits.OPEN_PER_CHANNEL
                             + " open transactions on this node");
         }
+        // The first one always passes, so that one client does not lock the others out.
+        if (own.size() > 1 && term.isHeapFull()) {
+            return Failures.of(
+                    ErrorCode.TOO_MANY_TRANSACTIONS,
+                    "open transactions fill their part of the node's heap (HADRON_HEAP)");
+        }
         return term.machine().unfinished() > TransactionLimits.OPEN_PER_CONTROLLER
                 ? Failures.of(
                         ErrorCode.TOO_MANY_TRANSACTIONS,

@@ -2,6 +2,7 @@ package io.hadron.control.transaction;
 
 import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
+import io.hadron.control.shard.HeapAccount.Use;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
@@ -41,6 +42,11 @@ final class TransactionTerm {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionTerm.class);
     private static final long TICK_MS = 100;
 
+    /** The heap for an unfinished transaction, and for each of its statements. */
+    private static final int TRANSACTION_BYTES = 600;
+
+    private static final int STATEMENT_BYTES = 80;
+
     private final StreamController partition;
     private final StreamServices services;
     private final TransactionOutbox outbox;
@@ -53,6 +59,7 @@ final class TransactionTerm {
 
     private final long sinceNanos;
     private long lastChannel;
+    private long countedBytes;
     private boolean ticking;
     private boolean stopped;
     private volatile int openCount;
@@ -111,7 +118,17 @@ final class TransactionTerm {
 
     void begun(RunningTransaction transaction) {
         running.put(transaction.id(), transaction);
+        count(countedBytes + TRANSACTION_BYTES);
         keepTicking();
+    }
+
+    private void count(long bytes) {
+        services.logs().reader().heap().add(Use.TRANSACTIONS, bytes - countedBytes);
+        countedBytes = bytes;
+    }
+
+    boolean isHeapFull() {
+        return partition.heap().isFullFor(Use.TRANSACTIONS);
     }
 
     /**
@@ -171,13 +188,16 @@ final class TransactionTerm {
         machine.tick(view.version(), group -> view.controlGroup(new ControlGroupId(group)) != null);
         int open = 0;
         long oldest = 0;
+        long bytes = 0;
         for (RunningTransaction transaction : List.copyOf(running.values())) {
             transaction.tick(view);
+            bytes += TRANSACTION_BYTES + (long) STATEMENT_BYTES * transaction.statements().size();
             if (transaction.isOpen()) {
                 open++;
                 oldest = Math.max(oldest, transaction.ageMs());
             }
         }
+        count(machine.unfinished() == 0 ? 0 : bytes); // no tick follows the last one
         openCount = open;
         oldestMs = oldest;
         ticking = false;
@@ -190,6 +210,7 @@ final class TransactionTerm {
      */
     void stop() {
         stopped = true;
+        count(0);
         Failure failure = ended();
         List.copyOf(channels).forEach(channel -> channel.fail(failure));
         log.stop();

@@ -270,7 +270,18 @@ public final class PartitionMachine {
      * @return the number of forgotten producers
      */
     public int expireProducers(long nowMs, int max) {
-        List<ProducerChange> dropped = producers.expire(nowMs, max);
+        return drop(producers.expire(nowMs, limits.producerExpiryMs(), max));
+    }
+
+    /**
+     * Forgets up to {@code max} producers that can no longer retry a batch, to free memory. Returns
+     * their number.
+     */
+    public int evictProducers(long nowMs, int max) {
+        return drop(producers.expire(nowMs, limits.retryHorizonMs(), max));
+    }
+
+    private int drop(List<ProducerChange> dropped) {
         dropped.forEach(drop -> pending.unstored().put(drop.producerId(), drop));
         return dropped.size();
     }
@@ -282,6 +293,18 @@ public final class PartitionMachine {
     /** Returns the end of the committed batches that the producer table contains. */
     public long appliedEnd() {
         return appliedEnd;
+    }
+
+    /** Tells whether the batch would add a client's producer to the table. */
+    public boolean addsProducer(BatchInfo batch) {
+        return batch.isIdempotent()
+                && batch.baseSequence() == 0
+                && producers.isNew(batch.producerId());
+    }
+
+    /** Estimates the heap for the producer table. */
+    public long producerBytes() {
+        return producers.heapBytes();
     }
 
     public int producerCount() {

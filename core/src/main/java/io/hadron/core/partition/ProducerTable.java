@@ -52,6 +52,7 @@ final class ProducerTable {
             new LinkedHashMap<>(16, 0.75f, true);
     private final PartitionLimits limits;
     private int internal;
+    private long batches;
 
     ProducerTable(PartitionLimits limits) {
         this.limits = limits;
@@ -61,6 +62,7 @@ final class ProducerTable {
     void restore(Collection<ProducerRecord> records) {
         producers.clear();
         internal = 0;
+        batches = 0;
         records.stream()
                 .sorted(
                         Comparator.comparingLong(ProducerRecord::lastActiveMs)
@@ -218,12 +220,12 @@ final class ProducerTable {
                         : new ProducerRecord(id, record.epoch(), nowMs, record.batches()));
     }
 
-    /** Forgets up to {@code max} producers whose idle time has expired. */
-    List<ProducerChange> expire(long nowMs, int max) {
+    /** Forgets up to {@code max} producers that have been idle for this long. */
+    List<ProducerChange> expire(long nowMs, long idleMs, int max) {
         var changes = new ArrayList<ProducerChange>();
         while (changes.size() < max) {
             ProducerRecord idle = longestIdle();
-            if (idle == null || nowMs - idle.lastActiveMs() < limits.producerExpiryMs()) {
+            if (idle == null || nowMs - idle.lastActiveMs() < idleMs) {
                 break;
             }
             remove(idle.producerId());
@@ -242,19 +244,32 @@ final class ProducerTable {
     }
 
     private void put(ProducerRecord record) {
-        if (producers.put(record.producerId(), record) == null && isInternal(record.producerId())) {
+        ProducerRecord before = producers.put(record.producerId(), record);
+        batches += record.batches().size() - (before == null ? 0 : before.batches().size());
+        if (before == null && isInternal(record.producerId())) {
             internal++;
         }
     }
 
     private void remove(long producerId) {
-        if (producers.remove(producerId) != null && isInternal(producerId)) {
+        ProducerRecord before = producers.remove(producerId);
+        batches -= before == null ? 0 : before.batches().size();
+        if (before != null && isInternal(producerId)) {
             internal--;
         }
     }
 
     private static boolean isInternal(long producerId) {
         return (producerId & INTERNAL_BIT) != 0;
+    }
+
+    /** Tells whether a client's producer is not in the table. */
+    boolean isNew(long producerId) {
+        return !isInternal(producerId) && !producers.containsKey(producerId);
+    }
+
+    long heapBytes() {
+        return 128L * producers.size() + 36 * batches;
     }
 
     int size() {

@@ -136,6 +136,15 @@ final class Instance {
         return bytes;
     }
 
+    /** Estimates the heap for the instance, without the runs of its unfinished stages. */
+    long heapBytes() {
+        long bytes = 190 + 4L * runs.length;
+        for (Note note : notes) {
+            bytes += note.heapBytes();
+        }
+        return bytes;
+    }
+
     void note(Note note) {
         int dropped = note.kind() == Note.Kind.FAILED ? surplusFailure(note.stage()) : -1;
         if (dropped < 0 && notes.length >= runs.length + EXTRA_NOTES) {

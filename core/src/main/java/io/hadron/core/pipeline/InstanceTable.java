@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.Ordering;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -31,10 +32,30 @@ final class InstanceTable {
     int running;
     long historyBytes;
 
+    /** Estimates of the heap for all instances, and for the ended ones. */
+    long heapBytes;
+
+    long historyHeapBytes;
+
     private final Map<Long, Instance> lastOfKey = new TreeMap<>();
 
     int open() {
         return all.size() - history.size();
+    }
+
+    void add(Instance instance) {
+        Invariant.check(
+                all.put(instance.offset, instance) == null,
+                "two instances of offset %d",
+                instance.offset);
+        heapBytes += instance.heapBytes();
+    }
+
+    /** Adds a line to the timeline of an open instance. */
+    void note(Instance instance, Note note) {
+        heapBytes -= instance.heapBytes();
+        instance.note(note);
+        heapBytes += instance.heapBytes();
     }
 
     /** Puts the instance behind the open instances of its key, if its revision asks for order. */
@@ -113,6 +134,7 @@ final class InstanceTable {
             case DONE, CANCELLED, DEAD_LETTERED -> {
                 history.remove(instance);
                 historyBytes -= instance.storedBytes();
+                historyHeapBytes -= instance.heapBytes();
             }
             case BEHIND_KEY, PARKED -> {}
         }
@@ -128,6 +150,7 @@ final class InstanceTable {
             case DONE, CANCELLED, DEAD_LETTERED -> {
                 history.add(instance);
                 historyBytes += instance.storedBytes();
+                historyHeapBytes += instance.heapBytes();
             }
             case BEHIND_KEY, PARKED -> {}
         }
@@ -136,6 +159,7 @@ final class InstanceTable {
     /** Adds an instance of a snapshot. */
     void restore(Instance instance) {
         all.put(instance.offset, instance);
+        heapBytes += instance.heapBytes();
         enter(instance);
         if (instance.count(StageRun.State.PARKED) > 0) {
             parked.add(instance);
@@ -163,6 +187,8 @@ final class InstanceTable {
         }
         Instance oldest = history.removeFirst();
         historyBytes -= oldest.storedBytes();
+        historyHeapBytes -= oldest.heapBytes();
+        heapBytes -= oldest.heapBytes();
         all.remove(oldest.offset);
         return oldest;
     }

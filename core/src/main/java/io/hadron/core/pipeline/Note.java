@@ -9,6 +9,20 @@ package io.hadron.core.pipeline;
  */
 public record Note(
         long atMs, Kind kind, int stage, int attempt, long tookMs, String who, String text) {
+    /** Replaces the reason of a failure while the heap is full. */
+    public static final String NOT_KEPT =
+            "the reason was not kept, because open instances fill the node's heap";
+
+    public Note {
+        text = text.equals(NOT_KEPT) ? NOT_KEPT : text; // all such lines share one string
+    }
+
+    /** Estimates the heap for the line. A completion includes the run of its stage. */
+    int heapBytes() {
+        return (kind == Kind.DONE ? 110 : 48)
+                + (text.isEmpty() || text.equals(NOT_KEPT) ? 0 : 32 + text.length());
+    }
+
     public enum Kind {
         DONE,
         FAILED,

@@ -22,6 +22,11 @@ public record Output(
     /** The cause of a dead letter. */
     public record Letter(String stage, int attempts, String reason) {}
 
+    /** Estimates the heap for the output, with a batch of its own. */
+    long heapBytes() {
+        return 200L + (letter == null ? 0 : 64 + letter.reason().length());
+    }
+
     /** Returns an upper bound of its size in a batch, with the headers that the broker adds. */
     public int boundBytes() {
         return blob.size()

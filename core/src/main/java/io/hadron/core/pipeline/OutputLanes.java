@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
@@ -27,6 +28,7 @@ final class OutputLanes {
 
     private final PayloadTable payloads;
     private final Map<QualifiedName, Long> unplaced = new TreeMap<>();
+    private final Map<ObjectId, Long> heapBytes = new TreeMap<>();
     private final List<OutputLane.Batch> open = new ArrayList<>();
 
     OutputLanes(PayloadTable payloads) {
@@ -65,6 +67,7 @@ final class OutputLanes {
         batch.add(output);
         payloads.hold(output.blob());
         unplaced.merge(lane.stream, (long) output.blob().size(), Long::sum);
+        heapBytes.merge(output.ref().pipeline(), output.heapBytes(), Long::sum);
         busy.put(lane.target, lane);
     }
 
@@ -80,6 +83,10 @@ final class OutputLanes {
         OutputLane.Batch batch = lane.batches.remove();
         for (Output output : batch.outputs) {
             payloads.release(output.blob());
+            heapBytes.merge(
+                    output.ref().pipeline(),
+                    -output.heapBytes(),
+                    (a, b) -> a + b == 0 ? null : a + b);
             unplaced.merge(
                     lane.stream, (long) -output.blob().size(), (a, b) -> a + b == 0 ? null : a + b);
         }
@@ -87,6 +94,11 @@ final class OutputLanes {
             busy.remove(target);
         }
         return batch;
+    }
+
+    /** Estimates the heap for the outputs and dead letters of a pipeline. */
+    long heapBytes(ObjectId pipeline) {
+        return heapBytes.getOrDefault(pipeline, 0L);
     }
 
     /** Tells whether the stage must wait because one of its streams does not take its outputs. */

@@ -155,10 +155,7 @@ final class Pipeline {
         instance.timeMs = event.dueMs();
         instance.phase = Phase.PARKED;
         instance.graph.users++;
-        Invariant.check(
-                instances.all.put(event.offset(), instance) == null,
-                "two instances of offset %d",
-                event.offset());
+        instances.add(instance);
         if (!upgraded || event.dueMs() == 0) {
             instances.joinLane(instance);
         }
@@ -232,7 +229,8 @@ final class Pipeline {
                     new Output(blob, name, entry.ref(), instance.run, i, instance.hops + 1, null));
         }
         run.results = results.length == 0 ? null : results;
-        instance.note(
+        instances.note(
+                instance,
                 new Note(
                         entry.atMs(),
                         Note.Kind.DONE,
@@ -250,7 +248,8 @@ final class Pipeline {
         StageQueue queue = queue(run);
         queue.remove(run);
         queue.failed++;
-        instance.note(
+        instances.note(
+                instance,
                 new Note(
                         entry.atMs(),
                         Note.Kind.FAILED,
@@ -281,7 +280,8 @@ final class Pipeline {
                             -1,
                             instance.hops + 1,
                             new Output.Letter(run.spec().name(), run.attempts, entry.reason())));
-            instance.note(
+            instances.note(
+                    instance,
                     new Note(
                             entry.atMs(),
                             Note.Kind.DEAD_LETTERED,
@@ -298,7 +298,9 @@ final class Pipeline {
         run.state = StageRun.State.PARKED;
         queue(run).add(run);
         instances.parked.add(run.instance);
-        run.instance.note(new Note(atMs, Note.Kind.PARKED, run.stage, run.attempts, 0, "", reason));
+        instances.note(
+                run.instance,
+                new Note(atMs, Note.Kind.PARKED, run.stage, run.attempts, 0, "", reason));
     }
 
     /**
@@ -359,7 +361,8 @@ final class Pipeline {
         switch (entry.order()) {
             case RETRY -> retry(instance, entry);
             case CANCEL -> {
-                instance.note(
+                instances.note(
+                        instance,
                         new Note(
                                 entry.atMs(),
                                 Note.Kind.CANCELLED,
@@ -380,7 +383,8 @@ final class Pipeline {
                 }
                 instance.run++;
                 instance.timeMs = 0;
-                instance.note(
+                instances.note(
+                        instance,
                         new Note(
                                 entry.atMs(),
                                 Note.Kind.RERUN,
@@ -401,7 +405,8 @@ final class Pipeline {
                     && run.state == StageRun.State.PARKED
                     && (entry.ref().stage() < 0 || entry.ref().stage() == run.stage)) {
                 forget(run);
-                instance.note(
+                instances.note(
+                        instance,
                         new Note(
                                 entry.atMs(),
                                 Note.Kind.RETRIED,

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +62,11 @@ public final class PipelineMachine {
 
     /**
      * Creates a machine from a {@link #snapshot}, or throws {@link MalformedConsumerDataException}.
+     *
+     * @param onGrowth gets the heap that the state takes so far; it may throw to end the loading
      */
-    public static PipelineMachine restore(ByteBuffer snapshot) {
-        return new PipelineMachine(SnapshotReader.decode(snapshot), snapshot.remaining());
+    public static PipelineMachine restore(ByteBuffer snapshot, LongConsumer onGrowth) {
+        return new PipelineMachine(SnapshotReader.decode(snapshot, onGrowth), snapshot.remaining());
     }
 
     // ------------------------------------------------------------------ the log

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A pipeline on one partition, for reading. */
 public final class PipelineView {
     private static final int SCANNED = 1_000;
+    private static final int RUN_BYTES = 90;
 
     private final Pipeline pipeline;
     private final OutputLanes outputs;
@@ -92,12 +93,34 @@ public final class PipelineView {
         return 200 + 160L * graph().size();
     }
 
-    /**
-     * Returns an estimate of the heap for the open instances. A parked one has a longer timeline.
-     */
+    /** Returns {@link #heldBytes}, with room for the stages that have not run yet. */
     public long openBytes() {
-        InstanceTable table = pipeline.instances;
-        return instanceBytes() * table.open() + 1_500L * table.parked.size();
+        return Math.max(
+                heldBytes() / 4 * 5,
+                instanceBytes() * pipeline.instances.open() + outputs.heapBytes(pipeline.id));
+    }
+
+    /** Returns an estimate of the heap that open instances and unplaced outputs take now. */
+    public long heldBytes() {
+        long runs = 0;
+        for (StageQueue queue : pipeline.stages.values()) {
+            runs += queue.active + queue.parked;
+        }
+        return pipeline.instances.heapBytes
+                - historyBytes()
+                + RUN_BYTES * runs
+                + outputs.heapBytes(pipeline.id);
+    }
+
+    /** Returns an estimate of the heap for the ended instances. */
+    public long historyBytes() {
+        return pipeline.instances.historyHeapBytes;
+    }
+
+    /** Returns how many ended instances fit into these bytes. */
+    public int historyWithin(long bytes) {
+        long each = historyBytes() / Math.max(1, pipeline.instances.history.size());
+        return (int) Math.min(Integer.MAX_VALUE, bytes / Math.max(each, instanceBytes()));
     }
 
     /** Returns the number of events that matched no trigger. */

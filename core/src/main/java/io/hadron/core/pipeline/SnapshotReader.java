@@ -9,11 +9,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /** Reads the format of {@link SnapshotWriter}. */
 final class SnapshotReader {
 
+    private static final int INSTANCES_PER_REPORT = 1_024;
+
     private final ByteReader in;
+    private final LongConsumer onGrowth;
     private final PipelineState state = new PipelineState();
     private final Map<Long, PayloadTable.Span> spans = new TreeMap<>();
     private final List<String> texts = new ArrayList<>();
@@ -22,14 +26,15 @@ final class SnapshotReader {
     /** The place of an instance in the list of its key. */
     private record Link(Instance instance, long before, boolean last) {}
 
-    private SnapshotReader(ByteBuffer bytes) {
+    private SnapshotReader(ByteBuffer bytes, LongConsumer onGrowth) {
+        this.onGrowth = onGrowth;
         this.in = new ByteReader(bytes);
     }
 
     /** Reads a snapshot, or throws {@link MalformedConsumerDataException}. */
-    static PipelineState decode(ByteBuffer bytes) {
+    static PipelineState decode(ByteBuffer bytes, LongConsumer onGrowth) {
         try {
-            return new SnapshotReader(bytes).read();
+            return new SnapshotReader(bytes, onGrowth).read();
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new MalformedConsumerDataException("the snapshot of pipelines is invalid: " + e);
         }
@@ -155,6 +160,13 @@ final class SnapshotReader {
                                     text()));
         }
         pipeline.instances.restore(instance);
+        if (pipeline.instances.all.size() % INSTANCES_PER_REPORT == 0) {
+            onGrowth.accept(
+                    state.pipelines.values().stream()
+                            .map(each -> new PipelineView(each, state.outputs, null))
+                            .mapToLong(view -> view.heldBytes() + view.historyBytes())
+                            .sum());
+        }
     }
 
     private StageRun run(Instance instance, int stage) {

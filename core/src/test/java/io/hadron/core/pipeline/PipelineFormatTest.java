@@ -110,7 +110,7 @@ class PipelineFormatTest {
         PipelineMachine replayed = PipelineMachine.create();
         replayed.replay(bytes(RECORD), 0);
         assertThat(replayed.snapshot()).isEqualTo(bytes(SNAPSHOT).array());
-        assertThat(PipelineMachine.restore(bytes(SNAPSHOT)).snapshot())
+        assertThat(PipelineMachine.restore(bytes(SNAPSHOT), _ -> {}).snapshot())
                 .isEqualTo(bytes(SNAPSHOT).array());
     }
 
@@ -118,7 +118,7 @@ class PipelineFormatTest {
     void aSnapshotThatIsCutShortIsRefused() {
         for (int length = 0; length < bytes(SNAPSHOT).remaining(); length++) {
             ByteBuffer part = bytes(SNAPSHOT).limit(length);
-            assertThatThrownBy(() -> PipelineMachine.restore(part))
+            assertThatThrownBy(() -> PipelineMachine.restore(part, _ -> {}))
                     .isInstanceOf(MalformedConsumerDataException.class);
         }
     }

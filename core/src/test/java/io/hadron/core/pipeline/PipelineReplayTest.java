@@ -198,7 +198,8 @@ class PipelineReplayTest {
         }
 
         private PipelineMachine restored() {
-            return rig.replay(PipelineMachine.restore(ByteBuffer.wrap(snapshot)), snapshotEnd);
+            return rig.replay(
+                    PipelineMachine.restore(ByteBuffer.wrap(snapshot), _ -> {}), snapshotEnd);
         }
 
         /** The new leader has gone through a snapshot, and its clock may be behind. */
@@ -217,7 +218,7 @@ class PipelineReplayTest {
                     List.of(
                             rig.replay(follower, followed),
                             restored(),
-                            PipelineMachine.restore(ByteBuffer.wrap(leader)))) {
+                            PipelineMachine.restore(ByteBuffer.wrap(leader), _ -> {}))) {
                 assertThat(replica.snapshot()).as("seed %d", seed).isEqualTo(leader);
                 assertThat(replica.neededFrom())
                         .as("seed %d", seed)

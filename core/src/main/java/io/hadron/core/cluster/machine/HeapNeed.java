@@ -64,6 +64,11 @@ public final class HeapNeed {
         return bytes;
     }
 
+    /** The heap that a node needs for this many replicas without state, in bytes. */
+    public static long ofReplicas(long count) {
+        return NODE_BYTES + (KNOWN_BYTES + HELD_BYTES) * count;
+    }
+
     /** The JVM option for a heap of at least this size. */
     public static String setting(long bytes) {
         long step = 64 * MIB;

@@ -64,6 +64,12 @@ public sealed interface IdIndex permits IntegerIds, TextIds {
     long bytes();
 
     /**
+     * Estimates the most memory that the index takes while this many ids are added. Takes constant
+     * time.
+     */
+    long peakBytes(int added);
+
+    /**
      * Absent integers below this number are too old, and so are absent texts with a timestamp
      * before it.
      */

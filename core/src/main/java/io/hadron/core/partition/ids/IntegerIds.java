@@ -25,6 +25,8 @@ final class IntegerIds implements IdIndex {
     /** The memory of a page apart from its runs. */
     private static final int PAGE_BYTES = 128;
 
+    private static final int PACKED_RUN_BYTES = 7;
+
     private final StateTable table;
     private final TreeMap<Long, RunPage> pages = new TreeMap<>();
     private final TreeSet<Long> changed = new TreeSet<>();
@@ -196,6 +198,11 @@ final class IntegerIds implements IdIndex {
     @Override
     public long bytes() {
         return pages.values().stream().mapToLong(page -> PAGE_BYTES + page.bytes()).sum();
+    }
+
+    @Override
+    public long peakBytes(int added) {
+        return (long) PAGE_BYTES * pages.size() + PACKED_RUN_BYTES * (runs + added);
     }
 
     @Override

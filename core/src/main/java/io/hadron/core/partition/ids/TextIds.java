@@ -238,6 +238,14 @@ final class TextIds implements IdIndex {
     }
 
     @Override
+    public long peakBytes(int added) {
+        boolean grows = added > 0 && 2 * (live + added) > buckets.length;
+        return bytes()
+                + (long) added * HashChunk.FIELDS * Long.BYTES
+                + (grows ? 2L * buckets.length * Integer.BYTES : 0);
+    }
+
+    @Override
     public long floor() {
         return floorMs;
     }

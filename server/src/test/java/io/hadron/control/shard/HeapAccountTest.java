@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class BacklogMemoryTest {
+class HeapAccountTest {
     @Test
     void stuckPipelinesShareOneLimitAndLeaveRoomForAnother() {
         long heap = 256L << 20;
-        BacklogMemory memory = new BacklogMemory();
+        HeapAccount memory = new HeapAccount();
         long all = 0;
         for (int pipeline = 0; pipeline < 50; pipeline++) {
             long own = memory.room(heap, 0);

@@ -1,0 +1,102 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.shard.HeapAccount;
+import io.hadron.control.shard.HeapAccount.Use;
+import io.hadron.control.shard.HeapOverfilledException;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.storage.LogBounds;
+import java.util.Objects;
+
+/** Counts the heap of the groups and pipelines of one replica. Shard thread only. */
+final class MachineHeap {
+    /** Stored state takes up to this many times its size in the heap. */
+    private static final int UNPACKED = 6;
+
+    /** The log after a snapshot adds up to this many times the state of the snapshot. */
+    private static final int LOG_GROWTH = 4;
+
+    private final ReplicaLog log;
+    private final ConsumerSnapshots snapshots;
+    private final HeapAccount account;
+    private final HeapAccount.Share share;
+    private int pipelines;
+    private boolean closed;
+
+    MachineHeap(ReplicaLog log, ConsumerSnapshots snapshots, HeapAccount account) {
+        this.log = log;
+        this.snapshots = snapshots;
+        this.account = account;
+        this.share = account.open(log.group());
+    }
+
+    void count(ConsumerSnapshots.Machines machines) {
+        long open = 0;
+        for (ObjectId id : machines.groups().groups()) {
+            open += Objects.requireNonNull(machines.groups().report(id)).heapBytes();
+        }
+        long held = open / 3 * 2; // the rest is for snapshots
+        long history = 0;
+        for (ObjectId id : machines.pipelines().pipelines()) {
+            PipelineView view = Objects.requireNonNull(machines.pipelines().view(id));
+            open += view.openBytes();
+            held += view.heldBytes();
+            history += view.historyBytes();
+        }
+        share.set(Use.BACKLOG, held);
+        share.set(Use.RESERVED, open - held);
+        share.set(Use.HISTORY, history);
+        countPipelines(closed ? 0 : machines.pipelines().pipelines().size());
+    }
+
+    private void countPipelines(int count) {
+        account.addPipelines(count - pipelines);
+        pipelines = count;
+    }
+
+    /** Counts a snapshot that is being loaded, or throws {@link HeapOverfilledException}. */
+    void loading(long bytes) {
+        share.set(Use.BACKLOG, bytes);
+        requireRoom(snapshots.end());
+    }
+
+    /**
+     * Counts machines that have replayed the log up to an offset, or throws {@link
+     * HeapOverfilledException}.
+     */
+    void replayed(ConsumerSnapshots.Machines machines, long applied) {
+        long before = share.bytes();
+        count(machines);
+        if (share.bytes() > before) {
+            requireRoom(applied);
+        }
+    }
+
+    private void requireRoom(long applied) {
+        if (share.bytes() > HeapAccount.SMALL_BYTES
+                && account.isOverfilled(log.sizes().heapBytes())) {
+            share.giveUp(wholeBytes(applied));
+            close();
+            throw new HeapOverfilledException(account);
+        }
+    }
+
+    /** Estimates the heap for the whole state, including the part that is not loaded. */
+    private long wholeBytes(long applied) {
+        LogBounds bounds = log.shard().store().bounds(log.group());
+        long rest =
+                bounds.sizeBytes()
+                        / Math.max(1, bounds.end() - bounds.lowMark())
+                        * Math.max(0, bounds.end() - applied);
+        long mostRest = LOG_GROWTH * Math.max(snapshots.bytes(), log.sizes().snapshotBytes());
+        return Math.max(share.bytes(), UNPACKED * snapshots.bytes())
+                + UNPACKED * Math.min(rest, mostRest);
+    }
+
+    void close() {
+        closed = true;
+        share.close();
+        countPipelines(0);
+    }
+}

@@ -1,0 +1,178 @@
+package io.hadron.control.shard;
+
+import io.hadron.core.cluster.machine.HeapNeed;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/**
+ * Counts the heap that the state of all replicas on a node takes, and tells leaders how much they
+ * may add. All state shares 2/3 of the heap that the replicas themselves leave. Each use may have
+ * 1/16 of the heap in any case, so that no use stops another one. Any thread.
+ */
+public final class HeapAccount {
+    /** State below this size is never refused or given up: that would free too little. */
+    public static final long SMALL_BYTES = 64 << 10;
+
+    private static final int USES = Use.values().length;
+
+    /**
+     * Within the last eighth of the backlogs, a holder may have this fraction of the free bytes.
+     */
+    private static final int SHARE = 16;
+
+    /** The sizes of replicas are published in steps of this many bytes. */
+    private static final long STEP_BYTES = 8 << 10;
+
+    /** The kinds of state. */
+    public enum Use {
+        /** Open instances, outputs on their way, and waiting messages. */
+        BACKLOG,
+        /** Not taken yet: the later stages and the snapshots of the backlog. */
+        RESERVED,
+        HISTORY,
+        CACHE,
+        IDS,
+        PRODUCERS,
+        TRANSACTIONS
+    }
+
+    private final AtomicLongArray used = new AtomicLongArray(USES);
+    private final AtomicLong replicas = new AtomicLong();
+    private final AtomicLong pipelines = new AtomicLong();
+    private final AtomicLong unloaded = new AtomicLong();
+    private final Map<Long, Long> byGroup = new ConcurrentHashMap<>();
+
+    /** The bytes of one replica. Shard thread only. */
+    public final class Share {
+        private final long group;
+        private final long[] own = new long[USES];
+        private long sum;
+        private boolean closed;
+
+        private Share(long group) {
+            this.group = group;
+        }
+
+        public void set(Use use, long bytes) {
+            long change = bytes - own[use.ordinal()];
+            if (change == 0 || closed) {
+                return;
+            }
+            own[use.ordinal()] = bytes;
+            add(use, change);
+            long before = sum / STEP_BYTES;
+            sum += change;
+            long steps = sum / STEP_BYTES;
+            if (steps != before) {
+                byGroup.compute(group, (_, _) -> steps == 0 ? null : steps * STEP_BYTES);
+            }
+        }
+
+        public long bytes() {
+            return sum;
+        }
+
+        /** Closes the share of a replica whose state, of about this size, does not fit the heap. */
+        public void giveUp(long neededBytes) {
+            if (!closed) {
+                close();
+                unloaded.addAndGet(neededBytes);
+            }
+        }
+
+        public void close() {
+            if (!closed) {
+                for (Use use : Use.values()) {
+                    set(use, 0);
+                }
+                replicas.decrementAndGet();
+                closed = true;
+            }
+        }
+    }
+
+    public Share open(long group) {
+        replicas.incrementAndGet();
+        return new Share(group);
+    }
+
+    /** Counts a change of state that only a leader holds. */
+    public void add(Use use, long bytes) {
+        used.addAndGet(use.ordinal(), bytes);
+    }
+
+    public long used(Use use) {
+        return used.get(use.ordinal());
+    }
+
+    private long used() {
+        long sum = 0;
+        for (int use = 0; use < USES; use++) {
+            sum += used.get(use);
+        }
+        return sum;
+    }
+
+    private long free(long heapBytes) {
+        return (heapBytes - HeapNeed.ofReplicas(replicas.get())) / 3 * 2 - used();
+    }
+
+    /** Tells whether a use may grow by these bytes. */
+    public boolean admits(long heapBytes, Use use, long bytes) {
+        return used(use) + bytes <= heapBytes / 16 || bytes <= free(heapBytes);
+    }
+
+    /**
+     * Returns the bytes that a pipeline or group may add to the backlog that it holds. The last
+     * eighth is kept for those that hold little, so a stuck one does not stop the others.
+     */
+    public long room(long heapBytes, long ownBytes) {
+        long held = used(Use.BACKLOG) + used(Use.RESERVED);
+        long limit = Math.clamp(free(heapBytes) + held, heapBytes / 16, mostBacklog(heapBytes));
+        long free = limit - held;
+        return Math.max(0, Math.max(free - limit / 8, (free - SHARE * ownBytes) / (SHARE + 1)));
+    }
+
+    /** Tells whether the backlogs have grown beyond their limit after they were admitted. */
+    public boolean hasOutgrown(long heapBytes) {
+        return used(Use.BACKLOG) > mostBacklog(heapBytes);
+    }
+
+    private static long mostBacklog(long heapBytes) {
+        return heapBytes / 16 * 7;
+    }
+
+    /**
+     * Tells whether the node is about to run out of memory. Its leaders admit less, so the state
+     * comes from an older version, a larger heap, or other nodes.
+     */
+    public boolean isOverfilled(long heapBytes) {
+        return used(Use.BACKLOG) + used(Use.HISTORY) > heapBytes / 8 * 5
+                || used() - used(Use.RESERVED) + HeapNeed.ofReplicas(0) / 2 > heapBytes / 8 * 7;
+    }
+
+    /** Returns the JVM option for a heap that also holds the state that was given up. */
+    public String neededHeap() {
+        return HeapNeed.setting(
+                HeapNeed.ofReplicas(replicas.get()) + 2 * (used() + unloaded.get()));
+    }
+
+    /** Returns the bytes by control group, without the groups that hold next to nothing. */
+    public Map<Long, Long> byGroup() {
+        return Map.copyOf(byGroup);
+    }
+
+    /** Counts a change of the number of pipelines on the replicas of the node. */
+    public void addPipelines(int count) {
+        if (count != 0) {
+            pipelines.addAndGet(count);
+        }
+    }
+
+    /** Returns the equal part of these bytes for one pipeline on one partition. */
+    public long part(long bytes) {
+        return bytes / Math.max(1, pipelines.get());
+    }
+}
