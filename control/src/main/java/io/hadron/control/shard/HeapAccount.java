@@ -1,6 +1,7 @@
 package io.hadron.control.shard;
 
 import io.hadron.core.cluster.machine.HeapNeed;
+import io.hadron.core.cluster.placement.ReplicaCost;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -116,7 +117,7 @@ public final class HeapAccount {
     }
 
     private long free(long heapBytes) {
-        return (heapBytes - HeapNeed.ofReplicas(replicas.get())) / 3 * 2 - used();
+        return (heapBytes - ReplicaCost.ofReplicas(replicas.get())) / 3 * 2 - used();
     }
 
     /** Tells whether a use may grow by these bytes. */
@@ -150,13 +151,13 @@ public final class HeapAccount {
      */
     public boolean isOverfilled(long heapBytes) {
         return used(Use.BACKLOG) + used(Use.HISTORY) > heapBytes / 8 * 5
-                || used() - used(Use.RESERVED) + HeapNeed.ofReplicas(0) / 2 > heapBytes / 8 * 7;
+                || used() - used(Use.RESERVED) + ReplicaCost.ofReplicas(0) / 2 > heapBytes / 8 * 7;
     }
 
     /** Returns the JVM option for a heap that also holds the state that was given up. */
     public String neededHeap() {
         return HeapNeed.setting(
-                HeapNeed.ofReplicas(replicas.get()) + 2 * (used() + unloaded.get()));
+                ReplicaCost.ofReplicas(replicas.get()) + 2 * (used() + unloaded.get()));
     }
 
     /** Returns the bytes by control group, without the groups that hold next to nothing. */

@@ -9,6 +9,7 @@ import io.hadron.core.cluster.controller.VoterStep;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.leadership.AwaitedNodes;
 import io.hadron.core.cluster.leadership.TermRests;
+import io.hadron.core.cluster.placement.HeapRoom;
 import io.hadron.core.cluster.placement.Rebalancer;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
@@ -55,6 +56,7 @@ final class ClusterDuties implements AutoCloseable {
 
     private final ClusterController controller;
     private final SyncSurvey sync;
+    private final ReplicaSizes sizes;
     private final BooleanSupplier deposing;
     private final Semaphore wakes = new Semaphore(0);
     private final Thread thread;
@@ -73,14 +75,20 @@ final class ClusterDuties implements AutoCloseable {
     private @Nullable PlanInputs atRest;
 
     private int quiet;
+    private boolean lacksHeap;
     private @Nullable VoterStep lastStep;
 
     /**
      * @param deposing whether the control groups of lost nodes are being given new leaders now
      */
-    ClusterDuties(ClusterController controller, SyncSurvey sync, BooleanSupplier deposing) {
+    ClusterDuties(
+            ClusterController controller,
+            SyncSurvey sync,
+            ReplicaSizes sizes,
+            BooleanSupplier deposing) {
         this.controller = controller;
         this.sync = sync;
+        this.sizes = sizes;
         this.deposing = deposing;
         this.thread = Thread.ofVirtual().name("cluster-duties").unstarted(this::loop);
     }
@@ -207,6 +215,10 @@ final class ClusterDuties implements AutoCloseable {
         if (now.equals(atRest)) {
             return;
         }
+        if (again) {
+            warnOfHeap(view);
+        }
+        // Backlogs change without the metadata, so this plan leaves them out.
         if (again && Rebalancer.plan(view, limits).isEmpty()) {
             atRest = now;
             return;
@@ -221,6 +233,14 @@ final class ClusterDuties implements AutoCloseable {
             LOG.debug("rebalancing: {}: {}", command, result);
             quiet = QUIET_PERIODS;
         }
+    }
+
+    private void warnOfHeap(MetadataView view) {
+        String shortage = HeapRoom.shortage(view, sizes.all(), null);
+        if (shortage != null && !lacksHeap) {
+            LOG.warn("{}. {}", shortage, HeapRoom.ADVICE);
+        }
+        lacksHeap = shortage != null;
     }
 
     @Override

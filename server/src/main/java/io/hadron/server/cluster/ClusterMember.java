@@ -79,6 +79,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
             SyncSurvey sync,
             Deposition deposition,
             StoppedGroups stopped,
+            ReplicaSizes sizes,
             ClusterDuties duties) {}
 
     public ClusterMember(
@@ -100,7 +101,8 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
     public void begin(NettyPeerNetwork network, ClusterController controller) {
         LogSurvey survey = new LogSurvey(self, network, groups);
         LeaderWatch leaders = new LeaderWatch(self, controller, survey, network::isUp);
-        SyncSurvey sync = new SyncSurvey(self, survey, network::isUp, leaders);
+        ReplicaSizes sizes = new ReplicaSizes(groups::stateBytes, network::send);
+        SyncSurvey sync = new SyncSurvey(self, survey, network::isUp, leaders, sizes);
         Parts made =
                 new Parts(
                         network,
@@ -126,7 +128,8 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
                                         new StoppedGroups.Report(
                                                 groups.stopped(), groups.isDiskFull()),
                                 network::send),
-                        new ClusterDuties(controller, sync, deposing::get));
+                        sizes,
+                        new ClusterDuties(controller, sync, sizes, deposing::get));
         parts = made;
         made.duties().start();
         timer.scheduleWithFixedDelay(
@@ -138,6 +141,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
                 STOPPED_MS,
                 STOPPED_MS,
                 TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(sizes::tick, STOPPED_MS, STOPPED_MS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(leaders::tick, CUT_OFF_MS, CUT_OFF_MS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(
                 couriers.outgoing()::tick, COURIER_MS, COURIER_MS, TimeUnit.MILLISECONDS);
@@ -194,6 +198,12 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
     }
 
     @Override
+    public Map<Long, Long> stateBytes() {
+        Parts known = parts;
+        return known == null ? groups.stateBytes() : known.sizes().all();
+    }
+
+    @Override
     public List<MetadataCommand> plan(MetadataView view, Rebalancer.Limits limits)
             throws InterruptedException {
         Parts known = parts;
@@ -233,6 +243,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
         Parts known = parts;
         if (known != null) {
             known.stopped().up(node);
+            known.sizes().up(node);
         }
         tellTime(node);
         see(node, session, Link.UP);
@@ -246,6 +257,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
         Parts known = parts;
         if (known != null) {
             known.stopped().down(node);
+            known.sizes().down(node);
         }
     }
 
@@ -288,6 +300,7 @@ public final class ClusterMember implements PeerEvents, ClusterSight, AutoClosea
             case LOG_SURVEY_REQUEST -> known.survey().asked(from, message.getLogSurveyRequest());
             case LOG_SURVEY_ANSWER -> known.survey().answered(message.getLogSurveyAnswer());
             case STOPPED_GROUPS -> known.stopped().heard(from, message.getStoppedGroups());
+            case STATE_SIZES -> known.sizes().heard(from, message.getStateSizes());
             case CLOCK_READING -> clock.heard(from, message.getClockReading().getUnixMs());
             case STATE_PARTS -> {
                 StateParts here = message.getStateParts();

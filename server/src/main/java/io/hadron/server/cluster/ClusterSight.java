@@ -28,6 +28,11 @@ public interface ClusterSight {
         return List.of();
     }
 
+    /** The heap that the state of the larger control groups takes on a replica. */
+    default Map<Long, Long> stateBytes() {
+        return Map.of();
+    }
+
     /** The latest time on the clocks of this node and the others. */
     default long latestTimeMs() {
         return System.currentTimeMillis();

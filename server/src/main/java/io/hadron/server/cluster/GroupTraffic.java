@@ -48,4 +48,7 @@ public interface GroupTraffic {
 
     /** Whether the groups take no records, because the disk is full. */
     boolean isDiskFull();
+
+    /** The heap that the state of this node's larger groups takes. */
+    Map<Long, Long> stateBytes();
 }

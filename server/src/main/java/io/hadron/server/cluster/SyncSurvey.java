@@ -44,12 +44,19 @@ final class SyncSurvey {
     private final LogSurvey survey;
     private final Predicate<NodeId> connected;
     private final LeaderWatch watch;
+    private final ReplicaSizes sizes;
 
-    SyncSurvey(NodeId self, LogSurvey survey, Predicate<NodeId> connected, LeaderWatch watch) {
+    SyncSurvey(
+            NodeId self,
+            LogSurvey survey,
+            Predicate<NodeId> connected,
+            LeaderWatch watch,
+            ReplicaSizes sizes) {
         this.self = self;
         this.survey = survey;
         this.connected = connected;
         this.watch = watch;
+        this.sizes = sizes;
     }
 
     /** Answers for the balancer. A node that has failed to lead a group never counts as in sync. */
@@ -100,7 +107,7 @@ final class SyncSurvey {
 
     private List<MetadataCommand> plan(
             MetadataView view, Rebalancer.Limits limits, BiPredicate<ControlGroup, NodeId> close) {
-        return Rebalancer.plan(view, limits, new Sync(view, watch, close));
+        return Rebalancer.plan(view, limits, new Sync(view, watch, close), sizes.all());
     }
 
     private static boolean movesLeaders(MetadataView view, List<MetadataCommand> commands) {

@@ -6,6 +6,7 @@ import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.session.Payload;
+import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.Shard;
 import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
 import io.hadron.core.model.ControlGroupId;
@@ -30,7 +31,8 @@ record DirectedTraffic(
         ReplicaDirector director,
         Partitions partitions,
         TransactionRoutes routes,
-        Troubles.Disk disk)
+        Troubles.Disk disk,
+        HeapAccount heap)
         implements GroupTraffic {
     @Override
     public void received(NodeId from, long group, PeerMessage message, @Nullable Payload bytes)
@@ -68,6 +70,11 @@ record DirectedTraffic(
     @Override
     public Set<Long> stopped() {
         return partitions.stopped();
+    }
+
+    @Override
+    public Map<Long, Long> stateBytes() {
+        return heap.byGroup();
     }
 
     @Override

@@ -72,6 +72,8 @@ record HostedGroups(
         TransactionRoutes routes =
                 new TransactionRoutes(
                         self, controller::metadata, partitions, couriers.outgoing(), peers);
+        LogReader reader =
+                new LogReader(storage.store(), storage.buffers(), storage.diskReads(), traffic);
         ReplicaDirector director =
                 NodeGroups.direct(
                         new NodeGroups.Controller(
@@ -82,11 +84,7 @@ record HostedGroups(
                                                 .schedule(action, delayMs, TimeUnit.MILLISECONDS)),
                         new NodeGroups.Logs(
                                 host(self, controller),
-                                new LogReader(
-                                        storage.store(),
-                                        storage.buffers(),
-                                        storage.diskReads(),
-                                        traffic),
+                                reader,
                                 peers,
                                 storage.catchUpReads(),
                                 arrivals),
@@ -107,7 +105,11 @@ record HostedGroups(
                 new ClusterMember(
                         self,
                         new DirectedTraffic(
-                                director, partitions, routes, Troubles.Disk.of(storage.store())),
+                                director,
+                                partitions,
+                                routes,
+                                Troubles.Disk.of(storage.store()),
+                                reader.heap()),
                         couriers,
                         topics,
                         clock,

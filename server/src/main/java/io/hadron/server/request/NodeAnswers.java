@@ -6,8 +6,8 @@ import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.document.ChangeSet;
-import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.placement.Drains;
+import io.hadron.core.cluster.placement.HeapRoom;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.AuditRecord;
@@ -69,14 +69,11 @@ final class NodeAnswers {
     }
 
     /** Refuses a drain that could not end, but would keep new partitions away from the node. */
-    private static void checkDrain(MetadataView view, NodeId id) throws RequestFailure {
-        String lack = HeapNeed.lackForDrain(view, id);
+    private void checkDrain(MetadataView view, NodeId id) throws RequestFailure {
+        String lack = HeapRoom.shortage(view, node.cluster().stateBytes(), id);
         if (lack != null) {
             throw new RequestFailure(
-                    Failures.builder(ErrorCode.IN_USE, lack)
-                            .setAdvice(
-                                    "Add a node, or start the others with more heap (HADRON_HEAP); then drain.")
-                            .build());
+                    Failures.builder(ErrorCode.IN_USE, lack).setAdvice(HeapRoom.ADVICE).build());
         }
         long stuck = Drains.stuck(view, id);
         if (stuck > 0 || Drains.isLast(view, id)) {
@@ -156,6 +153,11 @@ final class NodeAnswers {
             throw stays(id, SchemaWire.rejected(rejected.problems()));
         }
         leaveController(id);
+        // The removal stands: a dead node must be able to go, whatever room there is.
+        String lack = HeapRoom.shortage(before, node.cluster().stateBytes(), id);
+        if (lack != null) {
+            response.addWarnings(lack + ". " + HeapRoom.ADVICE);
+        }
         return response.build();
     }
 

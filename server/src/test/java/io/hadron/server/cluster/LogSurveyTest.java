@@ -97,6 +97,11 @@ class LogSurveyTest {
 
     private final class Logs implements GroupTraffic {
         @Override
+        public Map<Long, Long> stateBytes() {
+            return Map.of();
+        }
+
+        @Override
         public void received(TransactionMessage message) {}
 
         @Override

@@ -361,8 +361,10 @@ public final class AdminCalls implements Admin {
     public List<String> removeNode(String node, boolean acceptLoss) {
         NodeRemoveRequest request =
                 NodeRemoveRequest.newBuilder().setNode(node).setAcceptLoss(acceptLoss).build();
-        return List.copyOf(
-                call(Method.NODE_REMOVE, request, NodeRemoveResponse.parser()).getLostList());
+        NodeRemoveResponse response =
+                call(Method.NODE_REMOVE, request, NodeRemoveResponse.parser());
+        response.getWarningsList().forEach(lane.notices()::tell);
+        return List.copyOf(response.getLostList());
     }
 
     @Override

@@ -16,16 +16,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the nodes that should hold a partition. The choice depends only on the metadata and
+ * Chooses the nodes that should hold a partition. The choice depends on metadata and heaps, and
  * prefers present learners, so a repeated plan continues the moves of the one before.
  */
 final class DesiredSet {
     private final MetadataView view;
     private final Placement placement;
+    private final HeapRoom room;
 
-    DesiredSet(MetadataView view, Placement placement) {
+    DesiredSet(MetadataView view, Placement placement, HeapRoom room) {
         this.view = view;
         this.placement = placement;
+        this.room = room;
     }
 
     /**
@@ -159,13 +161,18 @@ final class DesiredSet {
                 .toList();
     }
 
-    /** Nodes that still have to delete their former copy. */
-    private static List<NodeId> unwanted(GroupPair pair) {
-        TreeSet<NodeId> leaving = new TreeSet<>();
+    /** Nodes that still have to delete their former copy, or lack the heap. */
+    private List<NodeId> unwanted(GroupPair pair) {
+        TreeSet<NodeId> nodes = new TreeSet<>();
         for (ControlGroup group : pair.groups()) {
-            leaving.addAll(group.leaving());
+            nodes.addAll(group.leaving());
         }
-        return List.copyOf(leaving);
+        for (NodeId node : placement.targets()) {
+            if (!room.fits(pair, node)) {
+                nodes.add(node);
+            }
+        }
+        return List.copyOf(nodes);
     }
 
     private boolean stays(NodeId id) {

@@ -41,6 +41,7 @@ public final class Rebalancer {
     private final InSync inSync;
     private final Placement placement;
     private final LeaderSpread spread;
+    private final HeapRoom room;
     private final DesiredSet desired;
     private final List<TermChange> terms = new ArrayList<>();
     private final List<LearnerChange> learners = new ArrayList<>();
@@ -91,13 +92,14 @@ public final class Rebalancer {
         }
     }
 
-    private Rebalancer(MetadataView view, Limits limits, InSync inSync) {
+    private Rebalancer(MetadataView view, Limits limits, InSync inSync, HeapRoom room) {
         this.view = view;
         this.limits = limits;
         this.inSync = inSync;
         this.placement = new Placement(view);
         this.spread = new LeaderSpread(view);
-        this.desired = new DesiredSet(view, placement);
+        this.room = room;
+        this.desired = new DesiredSet(view, placement, room);
         this.copies = new Copies(limits.copies());
     }
 
@@ -111,7 +113,16 @@ public final class Rebalancer {
      * at present. Plan again when the commands have taken effect, and when the metadata change.
      */
     public static List<MetadataCommand> plan(MetadataView view, Limits limits, InSync inSync) {
-        return new Rebalancer(view, limits, inSync).plan();
+        return plan(view, limits, inSync, Map.of());
+    }
+
+    /**
+     * The same, given the heap that the state of each control group takes. No node gets a replica
+     * that its heap cannot hold.
+     */
+    public static List<MetadataCommand> plan(
+            MetadataView view, Limits limits, InSync inSync, Map<Long, Long> stateBytes) {
+        return new Rebalancer(view, limits, inSync, new HeapRoom(view, stateBytes)).plan();
     }
 
     private List<MetadataCommand> plan() {
@@ -313,6 +324,7 @@ public final class Rebalancer {
     private void expect(GroupPair pair, List<NodeId> set) {
         pair.replicas().forEach(node -> placement.add(pair.stream(), node, -1));
         set.forEach(node -> placement.add(pair.stream(), node, 1));
+        set.forEach(node -> room.take(pair, node));
     }
 
     /**

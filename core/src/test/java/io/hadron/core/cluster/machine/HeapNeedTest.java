@@ -2,7 +2,6 @@ package io.hadron.core.cluster.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -64,15 +63,5 @@ class HeapNeedTest {
         var group = Wishes.apply("group", Wishes.group("readers", "live"));
         assertThat(HeapNeed.refusals(rig.scene.state, group)).hasSize(1);
         assertThat(HeapNeed.refusals(rig.scene.state, Wishes.apply("none"))).isEmpty();
-    }
-
-    @Test
-    void aDrainNeedsHeapOnTheOtherNodes() {
-        join(256);
-        rig.stream("live", 2_000, 1);
-        join(36);
-        assertThat(HeapNeed.lackForDrain(rig.scene.state, new NodeId(1))).contains("need 10 MiB");
-        join(64);
-        assertThat(HeapNeed.lackForDrain(rig.scene.state, new NodeId(1))).isNull();
     }
 }
