@@ -182,6 +182,11 @@ final class DeadLetterPublisher {
         }
 
         @Override
+        public boolean followsCommitted() {
+            return true;
+        }
+
+        @Override
         public void acked(long baseOffset, long term, boolean duplicate) {
             partition.shard().execute(() -> published(letter));
         }

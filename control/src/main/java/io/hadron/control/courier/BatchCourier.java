@@ -105,6 +105,7 @@ public final class BatchCourier {
                                             .setGroup(group)
                                             .setTimeoutMs(call.timeoutMs())
                                             .setTellOffset(call.answer().wantsOffset())
+                                            .setFollowsCommitted(call.answer().followsCommitted())
                                             .setSize(size)
                                             .setPosition(position)
                                             .setContent(ByteString.copyFrom(bytes, length)))

@@ -168,7 +168,7 @@ public final class BatchReception {
                         batch,
                         AckLevel.MAJORITY,
                         Math.clamp(Integer.toUnsignedLong(part.getTimeoutMs()), 1, MAX_TIMEOUT_MS),
-                        new Answer(key, part.getTellOffset()),
+                        new Answer(key, part),
                         batch::release);
         partition.shard().execute(() -> partition.produce(call));
     }
@@ -204,10 +204,17 @@ public final class BatchReception {
     private final class Answer implements ProduceAnswer {
         private final Key key;
         private final boolean wantsOffset;
+        private final boolean followsCommitted;
 
-        private Answer(Key key, boolean wantsOffset) {
+        private Answer(Key key, BatchPart part) {
             this.key = key;
-            this.wantsOffset = wantsOffset;
+            this.wantsOffset = part.getTellOffset();
+            this.followsCommitted = part.getFollowsCommitted();
+        }
+
+        @Override
+        public boolean followsCommitted() {
+            return followsCommitted;
         }
 
         @Override

@@ -49,12 +49,22 @@ final class OutputSender {
     private final class Flight implements ProduceAnswer {
         final Way way;
         final OutputLane.Batch batch;
+
+        /** After a failure only the oldest batch of the lane is sent. */
+        final boolean oldest;
+
         boolean placed;
         long baseOffset;
 
         Flight(Way way, OutputLane.Batch batch) {
             this.way = way;
             this.batch = batch;
+            this.oldest = way.failures > 0;
+        }
+
+        @Override
+        public boolean followsCommitted() {
+            return oldest;
         }
 
         @Override

@@ -15,12 +15,15 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes the batches of producers into a partition, and answers each when it is as safe as it asked
  * for.
  */
 final class Admission {
+    private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
     private static final int EXPIRY_CHECK_MS = 50;
 
     /** Bounds the memory for open intents, at about 300 bytes each. */
@@ -159,11 +162,20 @@ final class Admission {
                     AppendRefusal.BACKPRESSURE,
                     MAX_OPEN_INTENTS + " batches wait for the end of their transactions");
         }
-        return machine.admit(
-                call.batch(),
-                call.isMisplaced(partition.spec()),
-                partition.log().endOffset(),
-                clock.millis());
+        long end = partition.log().endOffset();
+        AppendOutcome outcome =
+                machine.admit(
+                        call.batch(), call.isMisplaced(partition.spec()), end, clock.millis());
+        if (call.answer().followsCommitted() && machine.isGap(call.batch(), outcome)) {
+            outcome = machine.admitAfterGap(call.batch(), end, clock.millis());
+            if (outcome instanceof AppendOutcome.Appended) {
+                LOG.warn(
+                        "{} has lost outputs or dead letters that it had acknowledged; later ones follow from offset {} on. hadron cluster audit lists the losses",
+                        partition.place(),
+                        end);
+            }
+        }
+        return outcome;
     }
 
     private void await(ProduceCall call, long base, long last, boolean duplicate) {

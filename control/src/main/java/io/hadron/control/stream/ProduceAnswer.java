@@ -34,4 +34,12 @@ public interface ProduceAnswer {
     default boolean sharesStore() {
         return false;
     }
+
+    /**
+     * Whether all earlier batches of the producer were committed. A gap in its sequence then means
+     * that the partition has lost them, so the batch is accepted.
+     */
+    default boolean followsCommitted() {
+        return false;
+    }
 }

@@ -200,6 +200,25 @@ public final class PartitionMachine {
         };
     }
 
+    /**
+     * Tells whether {@link #admit} has refused a batch only because earlier ones of its producer
+     * are missing.
+     */
+    public boolean isGap(BatchInfo batch, AppendOutcome outcome) {
+        return outcome instanceof NotAppended(AppendRefusal reason, _)
+                && (reason == AppendRefusal.OUT_OF_ORDER_SEQUENCE
+                        || reason == AppendRefusal.UNKNOWN_PRODUCER)
+                && producers.hasGapBefore(batch);
+    }
+
+    /**
+     * Admits a batch after a {@linkplain #isGap gap}. The producer's sequence goes on from there.
+     */
+    public AppendOutcome admitAfterGap(BatchInfo batch, long nextOffset, long nowMs) {
+        Invariant.check(serving && producers.hasGapBefore(batch), "no gap before %s", batch);
+        return appendIfRoom(batch, nextOffset, nowMs);
+    }
+
     private AppendOutcome appendIfRoom(BatchInfo batch, long nextOffset, long nowMs) {
         if (diskFull) {
             return new NotAppended(

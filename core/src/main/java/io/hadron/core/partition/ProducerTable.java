@@ -92,6 +92,16 @@ final class ProducerTable {
         return judgeSequence(batch, known);
     }
 
+    /** Tells whether batches of the producer before this one are missing. */
+    boolean hasGapBefore(BatchInfo batch) {
+        ProducerRecord known = producers.get(batch.producerId());
+        if (known == null || batch.producerEpoch() > known.epoch()) {
+            return batch.baseSequence() != 0;
+        }
+        return batch.producerEpoch() == known.epoch()
+                && Sequences.distance(known.last().nextSequence(), batch.baseSequence()) > 0;
+    }
+
     private static Verdict judgeSequence(BatchInfo batch, ProducerRecord known) {
         int expected = known.last().nextSequence();
         if (batch.baseSequence() == expected) {
