@@ -53,6 +53,12 @@ public final class ConsumerController implements LogListener, PartitionListener 
     /** Exists while this replica leads a partition that has had a pipeline. */
     private @Nullable PipelineTerm pipelines;
 
+    /**
+     * Exists while groups or pipelines that are ahead of the partition keep this replica from
+     * leading.
+     */
+    private @Nullable ReadersAhead ahead;
+
     private boolean leadQueued;
     private boolean logServes;
     private long seenEnd = -1;
@@ -258,6 +264,15 @@ public final class ConsumerController implements LogListener, PartitionListener 
         }
         seenEnd = partition.log().committedEnd();
         seenLowMark = partition.log().lowMark();
+        ReadersAhead found = ReadersAhead.of(journal, seenEnd);
+        List<String> left = found.left(directory, partition);
+        if (!left.isEmpty()) {
+            ahead = found;
+            journal.deposed();
+            givenUp.untilDeleted(left);
+            return;
+        }
+        found.removeGroups(journal, pipelineServices.clock().wallMs());
         if (leader.lead(seenLowMark, seenEnd)) {
             configure();
             if (leader.isLeading()) {
@@ -278,6 +293,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
      * stream.
      */
     public void configure() {
+        if (ahead != null && ahead.left(directory, partition).isEmpty()) {
+            ahead = null;
+            givenUp.deleted();
+            lead();
+        }
         if (!leader.isLeading()) {
             return;
         }
@@ -305,9 +325,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
             try {
                 pipelines = new PipelineTerm(journal, partition, pipelineServices, leader::tripped);
             } catch (InvariantViolation e) {
-                // Possible after a forced recovery from a replica that lacked committed records.
-                givenUp.because(StopReason.LOG_LOST, e);
-                endServing(StopReason.LOG_LOST);
+                leader.tripped(e);
             }
         }
         if (pipelines != null) {

@@ -8,6 +8,7 @@ import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,10 @@ final class GivenUpGroups {
     private final Shard shard;
     private final HeapAccount heap;
     private volatile @Nullable StopReason reason;
+
+    /** The groups and pipelines that are ahead of the partition. */
+    private volatile List<String> ahead = List.of();
+
     private long leaveMs = LEAVE_MS;
 
     GivenUpGroups(PartitionPlace place, ReplicaLog log, HeapAccount heap) {
@@ -37,7 +42,18 @@ final class GivenUpGroups {
 
     /** Any thread. */
     @Nullable StopReason reason() {
-        return reason;
+        StopReason lasting = reason;
+        return lasting == null && !ahead.isEmpty() ? StopReason.LOG_LOST : lasting;
+    }
+
+    /** Gives the groups up until {@link #deleted}. Another node would find the same logs. */
+    void untilDeleted(List<String> readers) {
+        ahead = readers;
+        LOG.error("the consumer groups of {} {}", place, text(StopReason.LOG_LOST));
+    }
+
+    void deleted() {
+        ahead = List.of();
     }
 
     /** Gives the groups up: this node's log cannot serve them, but another node may. */
@@ -65,7 +81,7 @@ final class GivenUpGroups {
         shard.schedule(
                 leaveMs,
                 () -> {
-                    if (log.isServing()) {
+                    if (reason != null && log.isServing()) {
                         log.leaveToAnother();
                     }
                 });
@@ -86,12 +102,14 @@ final class GivenUpGroups {
     private String text(StopReason why) {
         return switch (why) {
             case LOG_LOST, DIVERGED_BELOW_COMMIT ->
-                    "are ahead of the partition, which has lost records; they are not served."
-                            + " Delete the groups and create them again";
+                    ahead.isEmpty()
+                            ? "are not served, because their log has lost records. Restore a backup of the data directory, or delete the stream"
+                            : "are ahead of the partition, which has lost records; they are not served. Delete and create again: "
+                                    + String.join(", ", ahead);
             case DAMAGED ->
                     "are not served by this node: their log is damaged here and cannot be read until its"
                             + " copy is replaced from another node. Without another node, restore a backup of the data"
-                            + " directory, or delete the groups and create them again";
+                            + " directory, or delete the stream";
             case CONTRADICTED ->
                     "are not served by this node until its copy of their log is replaced from another node, or the node is"
                             + " restarted: that log contradicts itself. Look for a node of another"

@@ -67,7 +67,6 @@ public final class PipelineTerm {
      *
      * @param onDefect receives an exception of the machine; the owner must then {@link #end} the
      *     term
-     * @throws InvariantViolation if the partition has lost records that a pipeline has read
      */
     public PipelineTerm(
             PipelineLog journal,
@@ -79,7 +78,6 @@ public final class PipelineTerm {
         this.machine = writer.machine;
         machine.lead(
                 writer.log.term(),
-                partition.log().committedEnd(),
                 Math.min(BATCH_BYTES, partition.maxBatchBytes() / 2),
                 writer.nowMs());
         this.reports = new TaskReports(writer);

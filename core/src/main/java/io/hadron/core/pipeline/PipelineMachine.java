@@ -157,22 +157,14 @@ public final class PipelineMachine {
     // ------------------------------------------------------------------ leading
 
     /**
-     * Starts to lead. The attempts that were running have failed, and are due again at once.
+     * Starts to lead. The attempts that were running have failed, and are due again at once. The
+     * input must reach the head of each pipeline that stays.
      *
-     * @param committedEnd of the input partition
      * @param batchBytes the size up to which outputs share a batch
-     * @throws InvariantViolation if the partition ends below the head of a pipeline
      */
-    public void lead(long term, long committedEnd, int batchBytes, long driverMs) {
+    public void lead(long term, int batchBytes, long driverMs) {
         Invariant.check(leading == null, "lead() called twice");
-        for (Pipeline pipeline : state.pipelines.values()) {
-            Invariant.check(
-                    pipeline.head <= committedEnd,
-                    "the pipeline %s is at offset %d, above the committed end %d: the partition has lost records",
-                    pipeline.name,
-                    pipeline.head,
-                    committedEnd);
-        }
+
         MachineClock clock = new MachineClock(state.lastMs, driverMs);
         OpenRecord record = new OpenRecord(state);
         leading = new Leading(term, batchBytes, clock, record, new TaskDesk(state, record, clock));

@@ -41,7 +41,7 @@ final class Rig {
     private long revision;
 
     Rig() {
-        machine.lead(term, 0, 300, now);
+        machine.lead(term, 300, now);
     }
 
     Rig(int maxParallel, Ordering ordering, int history) {
@@ -194,7 +194,7 @@ final class Rig {
     /** Lets another machine lead. The open record is lost. */
     void takeOver(PipelineMachine follower) {
         machine = follower;
-        machine.lead(++term, Long.MAX_VALUE, 300, now);
+        machine.lead(++term, 300, now);
     }
 
     void failOver() {
