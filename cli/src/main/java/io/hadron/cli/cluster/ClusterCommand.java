@@ -105,6 +105,9 @@ public final class ClusterCommand {
         @Override
         protected int run(Session session) throws InterruptedException {
             int moves = session.admin().rebalance();
+            if (moves > 0) {
+                session.say(Draining.MOVED_LEADERS);
+            }
             int sum = moves;
             Reminder reminder = new Reminder(session);
             try (Progress progress =

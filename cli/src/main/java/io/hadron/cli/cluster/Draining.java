@@ -11,6 +11,10 @@ import java.time.Duration;
 
 /** Drains a node and waits until it is empty, or until the other nodes cannot take more from it. */
 final class Draining {
+    /** What clients notice when leaders move. */
+    static final String MOVED_LEADERS =
+            "Where a leader moves, open transactions may be rolled back, and running tasks and messages lose an attempt.";
+
     private static final long PAUSE_MS = 200;
 
     /** If nothing is copied and nothing moves for this long, no other node can take the rest. */

@@ -63,7 +63,9 @@ public final class NodeCommand {
 
         @Override
         protected int run(Session session) throws InterruptedException {
-            Nodes.find(session, id);
+            if (Nodes.find(session, id).leaders() > 0) {
+                session.say(Draining.MOVED_LEADERS);
+            }
             if (noWait) {
                 return show(session, session.admin().nodeMode(id, NodeMode.DRAINING), false);
             }

@@ -135,7 +135,7 @@ final class Recoveries {
         return "lost with each: records that node "
                 + leader
                 + " does not have, even if they were acknowledged; acks and positions of"
-                + " consumer groups return to its state"
+                + " consumer groups return to its state; stages of pipelines may run twice"
                 + (wanted.keySet().stream()
                                 .anyMatch(partition -> partition.stream().startsWith("_hadron/"))
                         ? "; recent transactions may remain in part"

@@ -56,7 +56,7 @@ public final class FeatureLevel {
                     "clients can use transactions",
                     "OutTable streams, key-ordered groups and delayed events can be used",
                     "pipelines and topics can be used",
-                    "in pipelines a delayed event does not hold its key, and events that match no trigger are counted");
+                    "in pipelines a delayed event does not hold its key, events that match no trigger are counted, and ended instances beyond 1/8 of the heap are forgotten");
 
     private FeatureLevel() {}
 

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.HeapRoom;
+import io.hadron.core.cluster.planner.RecoveryLosses;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.AuditRecord;
@@ -262,12 +263,12 @@ final class NodeAnswers {
                             + " now, led by node "
                             + group.leader());
         }
-        List<String> losses = losses(group, request, leader);
+        List<String> losses = RecoveryLosses.of(view, group, leader);
         if (!request.getAcceptLoss()) {
             throw new RequestFailure(
                     Failures.builder(
                                     ErrorCode.DATA_LOSS_NOT_ALLOWED,
-                                    losses.getFirst() + "; " + copies(group))
+                                    String.join("; ", losses) + "; " + copies(group))
                             .setAdvice(
                                     "Start the other replicas again, or accept the loss with --accept-loss.")
                             .build());
@@ -327,28 +328,6 @@ final class NodeAnswers {
                                         + copy.getValue().lastTerm()
                                         + ")")
                         .collect(Collectors.joining(", "));
-    }
-
-    private static List<String> losses(ControlGroup group, RecoverRequest request, NodeId leader) {
-        String partition = request.getStream() + "/" + request.getPartition();
-        if (request.getStream().equals(TransactionStream.NAME.toString())) {
-            return List.of(
-                    partition
-                            + ": commits that node "
-                            + leader
-                            + " does not hold count as rolled back, and a part of such a transaction may remain");
-        }
-        return List.of(
-                partition
-                        + ": records that node "
-                        + leader
-                        + " does not hold, though a majority of nodes "
-                        + group.establishedReplicas()
-                        + " confirmed them, are lost",
-                partition
-                        + ": acks and positions of consumer groups go back to what node "
-                        + leader
-                        + " holds");
     }
 
     private static NodeId nodeId(String text) throws RequestFailure {

@@ -5,6 +5,8 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OnFailure;
+import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
@@ -13,6 +15,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,10 +154,16 @@ public final class Consequences {
                                 + backlogs.apply(group).unfinished()
                                 + " unfinished and at least "
                                 + backlogs.apply(group).delayed()
-                                + " delayed");
+                                + " delayed"
+                                + (backlogs.apply(group).complete()
+                                        ? ""
+                                        : " (not all partitions answer)"));
             }
         }
         for (PipelineInfo pipeline : state.pipelines()) {
+            if (removed.contains(pipeline.ref())) {
+                continue;
+            }
             boolean reads = pipeline.streamId().equals(stream.id());
             if (reads && grows) {
                 growth(stream, pipeline, pipeline.spec().ordering() == Ordering.KEY);
@@ -165,7 +174,14 @@ public final class Consequences {
                         pipeline.ref()
                                 + " loses the deleted events that it has not read; open instances keep theirs");
             }
-            if (smaller && pipeline.spec().targets(pipeline.name()).contains(stream.name())) {
+            if (shorter && next.retention().time() != null && writes(pipeline, stream)) {
+                warn(
+                        stream,
+                        "stages of "
+                                + pipeline.ref()
+                                + " fail if they delay an output beyond the new retention");
+            }
+            if (smaller && writes(pipeline, stream)) {
                 warn(
                         stream,
                         "stages of "
@@ -173,6 +189,15 @@ public final class Consequences {
                                 + " fail if their outputs exceed the new size, also in open instances");
             }
         }
+    }
+
+    /** Open instances of older revisions count too. */
+    private boolean writes(PipelineInfo pipeline, StreamInfo stream) {
+        return pipeline.spec().targets(pipeline.name()).contains(stream.name())
+                || (pipeline.meta().revision() > 1
+                        && backlogs.apply(pipeline)
+                                .outputs()
+                                .containsKey(stream.name().toString()));
     }
 
     private void growth(StreamInfo stream, SchemaObject reader, boolean ordered) {
@@ -197,6 +222,7 @@ public final class Consequences {
     private void groupChange(GroupInfo group, GroupSpec next) {
         GroupSpec now = group.spec();
         ordering(group, now.ordering(), next.ordering(), "messages that the group has reached");
+        orderOfGroup(group, now, next);
         letters(group, now.deadLetter(), next.deadLetter());
         if (now.deadLetter() != null && next.deadLetter() == null) {
             warn(
@@ -217,18 +243,52 @@ public final class Consequences {
         }
     }
 
+    private void orderOfGroup(GroupInfo group, GroupSpec now, GroupSpec next) {
+        if (now.ordering() == Ordering.KEY
+                && next.ordering() == Ordering.KEY
+                && now.onFailure() != next.onFailure()
+                && next.onFailure() != OnFailure.HOLD) {
+            warn(group, "a failed message no longer holds its key: later ones pass it");
+        }
+        if (now.delivery().maxInFlight() == 1 && next.delivery().maxInFlight() > 1) {
+            warn(group, "the strict order ends: messages of a partition may pass each other");
+        }
+        if (now.openTransactions() != next.openTransactions()
+                && next.openTransactions() == OpenTransactions.SKIP) {
+            warn(group, "later messages may pass the records of open transactions");
+        }
+    }
+
     private void pipelineChange(PipelineInfo pipeline, PipelineSpec next) {
         PipelineSpec now = pipeline.spec();
         ordering(pipeline, now.ordering(), next.ordering(), "open instances");
         letters(pipeline, now.deadLetter(), next.deadLetter());
-        now.stages().stream()
-                .filter(stage -> next.stageIndex(stage.name()) < 0)
-                .forEach(stage ->
-                        warnOf(
-                                pipeline,
-                                backlogs.apply(pipeline).stages().getOrDefault(stage.name(), 0L),
-                                "open instances still need workers for the removed stage "
-                                        + stage.name()));
+        for (StageSpec stage : now.stages()) {
+            if (!next.stages().contains(stage)) {
+                warnOf(
+                        pipeline,
+                        backlogs.apply(pipeline).stages().getOrDefault(stage.name(), 0L),
+                        next.stageIndex(stage.name()) < 0
+                                ? "open instances still need workers for the removed stage "
+                                        + stage.name()
+                                : "open instances keep the old definition of the stage "
+                                        + stage.name()
+                                        + ", also after a retry");
+            }
+        }
+        for (StageSpec stage : next.stages()) {
+            if (now.stageIndex(stage.name()) < 0) {
+                warnOf(
+                        pipeline,
+                        backlogs.apply(pipeline).unfinished(),
+                        "open instances end without the new stage " + stage.name());
+            }
+        }
+        if (!new TreeSet<>(now.triggers()).equals(new TreeSet<>(next.triggers()))) {
+            warn(
+                    pipeline,
+                    "the new triggers also decide on events that wait in the stream; events that were passed over are not read again");
+        }
         if (next.history() < now.history()) {
             warn(
                     pipeline,

@@ -1,0 +1,137 @@
+package io.hadron.control.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.planner.Backlog;
+import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.cluster.planner.RecoveryLosses;
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.QualifiedName;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each warning of the guide on changes. */
+class ChangeWarningsTest {
+    private static final Backlog BUSY =
+            new Backlog(true, false, 7, 3, 2, Map.of(), Map.of("a", 5L));
+    private static final String STAGE = "{name: a, outputs: [{name: o, stream: out}]}";
+
+    private static String document(String name, String fields) {
+        return switch (name) {
+            case "g" -> Schemas.document("Group", name, "stream: in, " + fields);
+            case "p" ->
+                    Schemas.document(
+                            "Pipeline",
+                            name,
+                            "input: in, "
+                                    + (fields.contains("stages") ? "" : "stages: [" + STAGE + "], ")
+                                    + fields);
+            default -> Schemas.document("Stream", name, fields);
+        };
+    }
+
+    private static MetadataState schema(String changed, String fields) {
+        Map<String, String> all = new TreeMap<>();
+        List.of("in", "out", "dead", "g", "p").forEach(name -> all.put(name, document(name, "")));
+        all.put(changed, document(changed, fields));
+        return Schemas.of(all.values().toArray(String[]::new));
+    }
+
+    private static String warnings(MetadataState state, ChangeSet changes, Backlog backlog) {
+        var plan = Planner.plan(state, changes);
+        return String.join(
+                "\n",
+                new Consequences(state, plan, _ -> backlog)
+                        .warnings(plan.changes().getFirst().ref()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    in  | '' | retention: {time: 1h} | /g has 7 unfinished and at least 3 delayed
+                    in  | '' | retention: {size: 1GiB} | /p loses the deleted events
+                    out | '' | retention: {time: 1h} | delay an output beyond
+                    out | '' | maxRecordSize: 1KiB | outputs exceed the new size
+                    ids | type: OutTable | type: Standard | its ids are forgotten
+                    g   | '' | ordering: key | does not cover messages that the group has reached
+                    g   | ordering: key | '' | the order of keys ends
+                    g   | ordering: key | ordering: key, onFailure: skip | no longer holds its key
+                    g   | maxInFlight: 1 | '' | the strict order ends
+                    g   | openTransactions: wait | '' | may pass the records of open transactions
+                    g   | deadLetter: dead | deadLetter: out | earlier dead letters stay on dead
+                    g   | deadLetter: dead | '' | rejected messages are dropped
+                    g   | deadLetter: dead | deadLetter: dead, maxDeliveries: 2 | with 2 attempts become dead letters
+                    g   | start: first | start: latest | use hadron group seek
+                    p   | '' | ordering: key | does not cover open instances
+                    p   | deadLetter: dead | '' | earlier dead letters stay on dead
+                    p   | '' | history: 1 | cannot be rerun
+                    p   | start: first | start: latest | start does not move
+                    p   | '' | triggers: [a.b] | events that wait in the stream
+                    p   | '' | stages: [{name: a}] | 5 open instances keep the old definition of the stage a
+                    p   | '' | stages: [{name: b}] | 5 open instances still need workers for the removed stage a
+                    p   | '' | stages: [{name: b}] | 7 open instances end without the new stage b
+                    """)
+    void aChangeNamesWhatItBreaks(String name, String before, String after, String warning) {
+        assertThat(warnings(schema(name, before), Schemas.changes(document(name, after)), BUSY))
+                .contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "in, partitions: 2",
+        "out, maxRecordSize: 2MiB",
+        "g, maxInFlight: 5",
+        "p, maxParallel: 5"
+    })
+    void aHarmlessChangeHasNoWarning(String name, String after) {
+        assertThat(warnings(schema(name, ""), Schemas.changes(document(name, after)), BUSY))
+                .isEmpty();
+    }
+
+    private static String deletion(String ref, Backlog backlog) {
+        return warnings(
+                schema("in", ""),
+                ChangeSet.deletion("", List.of(ObjectRef.parse(ref)), ChangeSet.Options.NONE),
+                backlog);
+    }
+
+    @Test
+    void aDeletionCountsWhatItDrops() {
+        assertThat(deletion("Group/default/g", BUSY))
+                .contains("3 delayed", "7 unfinished", "2 acks in open transactions");
+        assertThat(deletion("Pipeline/default/p", BUSY)).startsWith("7 open instances");
+        assertThat(
+                        deletion(
+                                "Pipeline/default/p",
+                                new Backlog(false, false, 0, 0, 0, Map.of(), Map.of())))
+                .contains("not all partitions answer");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "in, write their outputs twice",
+        "in, cancelled delays",
+        "in, deleted and created again",
+        "out, does not write lost outputs again",
+        "ids, ids of lost records"
+    })
+    void aRecoveryNamesWhatItBreaks(String stream, String loss) {
+        MetadataState state = schema("ids", "type: OutTable");
+        var partition =
+                state.controlGroup(
+                        ControlGroupKind.SPC, state.stream(QualifiedName.parse(stream)).id(), 0);
+        assertThat(RecoveryLosses.of(state, partition, new NodeId(1)))
+                .anyMatch(line -> line.contains(loss));
+    }
+}
