@@ -88,7 +88,7 @@ class UsageTest {
         "peek Shop/orders, namespace 'Shop'",
         "sub orders --from yesterday, first",
         "sub orders --count 0, --count",
-        "sub orders -g billing --from first, group seek billing --to first",
+        "sub orders -g billing --from first, group seek default/billing --to first",
         "pub, missing required parameter",
         "explain orders -g billing, STREAM/PARTITION/OFFSET",
         "wait cluster --for deleted, cannot be deleted",

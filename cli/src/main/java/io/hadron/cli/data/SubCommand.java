@@ -75,7 +75,7 @@ public final class SubCommand extends CliCommand {
             throw CommandFailure.usage(
                     "--from only applies to a new group",
                     "add --create, or move the group: hadron group seek "
-                            + group
+                            + fullName(session, group)
                             + " --to "
                             + from);
         }
@@ -135,7 +135,7 @@ public final class SubCommand extends CliCommand {
                     .isEmpty()) {
                 session.say(
                         "The group exists, so --from has no effect. To move it: hadron group seek "
-                                + groupName
+                                + fullName(session, groupName)
                                 + " --to "
                                 + from);
             }
@@ -159,5 +159,10 @@ public final class SubCommand extends CliCommand {
                         + session.timeout().toMillis()
                         + " ms",
                 "wait longer with --timeout, or look at the stream: hadron peek " + stream);
+    }
+
+    /** Without the namespace of the stream, an advised command could move another group. */
+    private String fullName(Session session, String groupName) {
+        return session.ref("Stream", stream).namespace() + "/" + groupName;
     }
 }

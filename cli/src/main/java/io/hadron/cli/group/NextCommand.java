@@ -119,9 +119,9 @@ final class NextCommand extends CliCommand {
                         ExitCode.UNAVAILABLE,
                         "no message came within " + Column.age(wait.toMillis()),
                         info.paused()
-                                ? "the group is paused: hadron group resume " + group
+                                ? "the group is paused: hadron group resume " + session.group(group)
                                 : "wait longer with --timeout, or see hadron group describe "
-                                        + group);
+                                        + session.group(group));
             }
             return message;
         }
@@ -140,7 +140,7 @@ final class NextCommand extends CliCommand {
             message.reject(reject);
             return info.deadLetter().isEmpty()
                     ? "is rejected and dropped: the group has no dead-letter stream."
-                    : "is rejected; see hadron dlq show " + group;
+                    : "is rejected; see hadron dlq show " + info.namespace() + "/" + info.name();
         }
         return "is back with its group. --ack, --nack or --reject REASON settles it.";
     }

@@ -199,6 +199,14 @@ public final class PipelineCommand {
                         "hadron pipeline instances " + name + " --parked lists them");
             }
             long changed = parked ? all.applyAsLong(stage) : 0;
+            if (parked
+                    && changed == 0
+                    && session.admin().pipelines().describe(name).instances().parked() > 0) {
+                session.say(
+                        "The parked instances are at other stages, or can only be cancelled: hadron pipeline instances "
+                                + name
+                                + " --parked");
+            }
             RuntimeException failure = null;
             for (String id : ids) {
                 try {

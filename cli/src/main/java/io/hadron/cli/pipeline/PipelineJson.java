@@ -125,6 +125,9 @@ public final class PipelineJson {
                                 .append(' ')
                                 .append(stage.path("name").asText())
                                 .append(" --exec COMMAND\n"));
+        if (node.path("paused").asBoolean()) {
+            out.append("Paused: hadron pipeline resume ").append(name).append('\n');
+        }
         if (node.path("parked").asLong() > 0) {
             out.append("Next: hadron pipeline instances ").append(name).append(" --parked\n");
         }

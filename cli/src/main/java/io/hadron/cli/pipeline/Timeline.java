@@ -85,6 +85,11 @@ public final class Timeline {
                                     : ""));
         }
         waits();
+        if (figures != null) {
+            figures.problems()
+                    .forEach(problem ->
+                            out.append("Problem: ").append(Table.oneLine(problem)).append('\n'));
+        }
         if (parked) {
             boolean oversize =
                     info.timeline().stream()
@@ -96,6 +101,9 @@ public final class Timeline {
                     .append(' ')
                     .append(info.id())
                     .append('\n');
+        }
+        if (figures != null && figures.paused()) {
+            out.append("Paused: hadron pipeline resume ").append(pipeline).append('\n');
         }
         return out.toString();
     }
