@@ -156,7 +156,7 @@ final class ConsumerJournal implements PipelineLog {
         try {
             machines = snapshots.load(state, heap::loading);
             applied = snapshots.end();
-            heap.replayed(machines, applied);
+            heap.loaded(machines);
         } catch (HeapOverfilledException _) {
             unload();
         }

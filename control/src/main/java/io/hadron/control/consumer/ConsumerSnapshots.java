@@ -4,6 +4,7 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.Shard;
 import io.hadron.core.consumer.ConsumerMachine;
+import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.storage.StoreOp;
@@ -31,7 +32,7 @@ final class ConsumerSnapshots {
     private static final byte GROUPS = 's';
     private static final byte PIPELINES = 'p';
     private static final int APPLIED_BYTES = 12;
-    private static final int CHUNK_BYTES = 4 << 20;
+    private static final int CHUNK_BYTES = ByteWriter.CHUNK_BYTES;
 
     private final ReplicaLog log;
     private final Shard shard;
@@ -40,7 +41,7 @@ final class ConsumerSnapshots {
     private long bytes;
     private long end;
     private byte @Nullable [] taken;
-    private byte[] takenPipelines = new byte[0];
+    private List<byte[]> takenPipelines = List.of();
     private long takenNeededFrom;
     private long takenEnd;
 
@@ -119,9 +120,7 @@ final class ConsumerSnapshots {
             }
             all.add(chunk);
         }
-        ByteBuffer bytes = ByteBuffer.allocate(all.stream().mapToInt(chunk -> chunk.length).sum());
-        all.forEach(bytes::put);
-        return bytes.flip();
+        return ByteBuffer.wrap(ByteWriter.join(all));
     }
 
     /** Whether the log since the last snapshot takes long enough to replay for a new one. */
@@ -151,9 +150,9 @@ final class ConsumerSnapshots {
         if (taken == null) {
             taken = machines.groups.snapshot();
             takenPipelines =
-                    machines.pipelines.isUsed() ? machines.pipelines.snapshot() : new byte[0];
+                    machines.pipelines.isUsed() ? machines.pipelines.snapshotChunks() : List.of();
             takenNeededFrom = machines.pipelines.neededFrom();
-            bytes = (long) taken.length + takenPipelines.length;
+            bytes = taken.length + machines.pipelines.snapshotBytes();
             takenEnd = atEnd;
         }
     }
@@ -173,9 +172,9 @@ final class ConsumerSnapshots {
             return;
         }
         taken = null;
-        chunksOnDisk = write(GROUPS, state, chunksOnDisk);
+        chunksOnDisk = write(GROUPS, split(state), chunksOnDisk);
         pipelineChunksOnDisk = write(PIPELINES, takenPipelines, pipelineChunksOnDisk);
-        takenPipelines = new byte[0];
+        takenPipelines = List.of();
         ByteBuffer head =
                 ByteBuffer.allocate(APPLIED_BYTES + Integer.BYTES)
                         .putLong(takenEnd)
@@ -189,14 +188,19 @@ final class ConsumerSnapshots {
         log.trim(Math.min(takenEnd, takenNeededFrom));
     }
 
+    private static List<byte[]> split(byte[] state) {
+        List<byte[]> chunks = new ArrayList<>();
+        for (int from = 0; from < state.length; from += CHUNK_BYTES) {
+            chunks.add(Arrays.copyOfRange(state, from, Math.min(state.length, from + CHUNK_BYTES)));
+        }
+        return chunks;
+    }
+
     /** Replaces the chunks of one part. Returns their new number. */
-    private int write(byte part, byte[] state, int onDisk) {
-        int chunks = (state.length + CHUNK_BYTES - 1) / CHUNK_BYTES;
+    private int write(byte part, List<byte[]> state, int onDisk) {
+        int chunks = state.size();
         for (int i = 0; i < chunks; i++) {
-            int from = i * CHUNK_BYTES;
-            byte[] chunk =
-                    Arrays.copyOfRange(state, from, Math.min(state.length, from + CHUNK_BYTES));
-            shard.write(new StoreOp.PutState(log.group(), chunkKey(part, i), chunk));
+            shard.write(new StoreOp.PutState(log.group(), chunkKey(part, i), state.get(i)));
         }
         for (int i = chunks; i < onDisk; i++) {
             shard.write(new StoreOp.DeleteState(log.group(), chunkKey(part, i)));

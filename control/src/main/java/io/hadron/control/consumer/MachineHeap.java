@@ -47,6 +47,7 @@ final class MachineHeap {
         share.set(Use.BACKLOG, held);
         share.set(Use.RESERVED, open - held);
         share.set(Use.HISTORY, history);
+        share.set(Use.CACHE, 0);
         countPipelines(closed ? 0 : machines.pipelines().pipelines().size());
     }
 
@@ -58,6 +59,15 @@ final class MachineHeap {
     /** Counts a snapshot that is being loaded, or throws {@link HeapOverfilledException}. */
     void loading(long bytes) {
         share.set(Use.BACKLOG, bytes);
+        share.set(
+                Use.CACHE, snapshots.bytes() / 2 * 3); // the stored bytes, and the reader's tables
+
+        requireRoom(snapshots.end());
+    }
+
+    /** Counts the machines of a snapshot, or throws {@link HeapOverfilledException}. */
+    void loaded(ConsumerSnapshots.Machines machines) {
+        count(machines);
         requireRoom(snapshots.end());
     }
 

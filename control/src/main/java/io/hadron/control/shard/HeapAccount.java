@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * may add. All state shares 2/3 of the heap that the replicas themselves leave. Each use may have
  * 1/16 of the heap in any case, so that no use stops another one. Any thread.
  */
+@SuppressWarnings("EnumOrdinal") // arrays keep the shares of 100,000 replicas small
 public final class HeapAccount {
     /** State below this size is never refused or given up: that would free too little. */
     public static final long SMALL_BYTES = 64 << 10;
@@ -138,7 +139,7 @@ public final class HeapAccount {
 
     /** Tells whether the backlogs have grown beyond their limit after they were admitted. */
     public boolean hasOutgrown(long heapBytes) {
-        return used(Use.BACKLOG) > mostBacklog(heapBytes);
+        return used(Use.BACKLOG) > mostBacklog(heapBytes) / 5 * 4; // the rest is for snapshots
     }
 
     private static long mostBacklog(long heapBytes) {

@@ -1,12 +1,20 @@
 package io.hadron.core.machine;
 
 import io.hadron.core.model.TargetPartition;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes variable-length numbers to a growing array. {@link ByteReader} reads them. */
 public final class ByteWriter {
 
+    /** The most bytes in one of the {@link #toChunks chunks}. */
+    public static final int CHUNK_BYTES = (4 << 20) - 64;
+
+    private final List<byte[]> full = new ArrayList<>(0);
+    private int fullBytes;
     private byte[] bytes = new byte[64];
     private int used;
 
@@ -50,16 +58,38 @@ public final class ByteWriter {
     }
 
     public int size() {
-        return used;
+        return fullBytes + used;
     }
 
     public byte[] toBytes() {
-        return Arrays.copyOf(bytes, used);
+        return full.isEmpty() ? Arrays.copyOf(bytes, used) : join(toChunks());
+    }
+
+    /**
+     * Returns the bytes in parts, without the heap for a second copy. All but the last are nearly
+     * full.
+     */
+    public List<byte[]> toChunks() {
+        List<byte[]> all = new ArrayList<>(full);
+        all.add(Arrays.copyOf(bytes, used));
+        return all;
+    }
+
+    public static byte[] join(List<byte[]> chunks) {
+        ByteBuffer all = ByteBuffer.allocate(chunks.stream().mapToInt(chunk -> chunk.length).sum());
+        chunks.forEach(all::put);
+        return all.array();
     }
 
     private void room(int more) {
         if (bytes.length - used < more) {
-            bytes = Arrays.copyOf(bytes, bytes.length * 2);
+            if (bytes.length < CHUNK_BYTES) {
+                bytes = Arrays.copyOf(bytes, Math.min(CHUNK_BYTES, bytes.length * 2));
+            } else {
+                full.add(Arrays.copyOf(bytes, used));
+                fullBytes += used;
+                used = 0;
+            }
         }
     }
 }

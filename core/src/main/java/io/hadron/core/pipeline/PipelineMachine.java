@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
@@ -129,11 +130,16 @@ public final class PipelineMachine {
 
     /** Returns the stored state. The open record must be empty. */
     public byte[] snapshot() {
+        return ByteWriter.join(snapshotChunks());
+    }
+
+    /** Returns the {@link #snapshot} in parts. */
+    public List<byte[]> snapshotChunks() {
         Invariant.check(openBytes() == 0, "a snapshot before the open record is sealed");
-        byte[] bytes = SnapshotWriter.encode(state);
+        List<byte[]> chunks = SnapshotWriter.encode(state);
         weightSinceSnapshot = 0;
-        snapshotBytes = bytes.length;
-        return bytes;
+        snapshotBytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
+        return chunks;
     }
 
     /** Returns the size of the last snapshot. */

@@ -4,6 +4,7 @@ import static io.hadron.core.pipeline.PipelineRecords.numbers;
 
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -25,11 +26,11 @@ final class SnapshotWriter {
 
     private SnapshotWriter() {}
 
-    static byte[] encode(PipelineState state) {
+    static List<byte[]> encode(PipelineState state) {
         Invariant.check(state.payloads.openBytes() == 0, "a snapshot within a record");
         SnapshotWriter writer = new SnapshotWriter();
         writer.write(state);
-        return writer.out.toBytes();
+        return writer.out.toChunks();
     }
 
     private void write(PipelineState state) {
