@@ -226,6 +226,10 @@ class PipelineReplayTest {
                 assertThat(Objects.requireNonNull(replica.view(Rig.ID)).counts())
                         .as("seed %d", seed)
                         .isEqualTo(rig.view().counts());
+                assertThat(replica.view(Rig.ID))
+                        .as("seed %d", seed)
+                        .returns(rig.view().heldBytes(), PipelineView::heldBytes)
+                        .returns(rig.view().historyBytes(), PipelineView::historyBytes);
             }
             followed = rig.log.size();
             snapshot = leader;

@@ -20,6 +20,8 @@ import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NodeId;
@@ -89,13 +91,37 @@ final class PartitionBench implements AutoCloseable {
 
     PartitionBench(
             MemoryDisk disk, FakeDirectory known, long term, StorageLimits limits, long tailBytes) {
-        this(disk, known, term == 1, LeaderHints.NONE, limits, tailBytes);
+        this(disk, known, term == 1, LeaderHints.NONE, limits, new Host(tailBytes));
         lead(term);
+    }
+
+    /** The partition of the stream {@code orders} of a schema, on a node with this heap. */
+    PartitionBench(MemoryDisk disk, long term, MetadataView schema, long heapBytes) {
+        this(
+                disk,
+                new FakeDirectory(),
+                term == 1,
+                LeaderHints.NONE,
+                StorageLimits.DEFAULT,
+                new Host(16 << 20, heapBytes, schema));
+        lead(term);
+    }
+
+    private record Host(long tailBytes, long heapBytes, MetadataView schema) {
+        Host(long tailBytes) {
+            this(tailBytes, Runtime.getRuntime().maxMemory(), MetadataState.genesis());
+        }
     }
 
     /** Nobody has been named the leader yet. */
     PartitionBench(LeaderHints hints) {
-        this(new MemoryDisk(), new FakeDirectory(), true, hints, StorageLimits.DEFAULT, 16 << 20);
+        this(
+                new MemoryDisk(),
+                new FakeDirectory(),
+                true,
+                hints,
+                StorageLimits.DEFAULT,
+                new Host(16 << 20));
     }
 
     private PartitionBench(
@@ -104,7 +130,8 @@ final class PartitionBench implements AutoCloseable {
             boolean fresh,
             LeaderHints hints,
             StorageLimits limits,
-            long tailBytes) {
+            Host host) {
+        SchemaObject.StreamInfo stream = host.schema.stream(QualifiedName.of("default", "orders"));
         directory.groups.putAll(known.groups);
         StoreOpening opening =
                 MemoryStore.open(
@@ -115,14 +142,14 @@ final class PartitionBench implements AutoCloseable {
                         fault -> defects.add(fault.cause()),
                         new StoreObserver() {});
         store = (MemoryStore) ((StoreOpening.Opened) opening).store();
-        shard = new ShardThread("bench", store, tailBytes, defects::add);
+        shard = new ShardThread("bench", store, host.tailBytes, defects::add);
         shard.start();
         BufferPool buffers = bytes -> new CountedPayload(ByteBuffer.allocate(bytes));
         LogReader reader = new LogReader(store, buffers, shard, TrafficObserver.NONE);
         TermReports reports = new AlwaysAccepted();
         LogServices logs =
                 new LogServices(
-                        TestHost.of(SELF),
+                        TestHost.of(SELF, host.heapBytes),
                         reports,
                         reader,
                         PeerPort.NONE,
@@ -132,9 +159,11 @@ final class PartitionBench implements AutoCloseable {
                 ask(() ->
                         new StreamController(
                                 new PartitionPlace(
-                                        new ObjectId(7), QualifiedName.of("default", "orders"), 0),
+                                        stream == null ? new ObjectId(7) : stream.id(),
+                                        QualifiedName.of("default", "orders"),
+                                        0),
                                 STREAM_GROUP,
-                                StreamSpec.standard(),
+                                stream == null ? StreamSpec.standard() : stream.spec(),
                                 shard,
                                 new StreamServices(
                                         logs,
@@ -143,7 +172,7 @@ final class PartitionBench implements AutoCloseable {
                                         TrafficObserver.NONE,
                                         new EarlyRoom(1 << 20),
                                         clock,
-                                        new NoTransactions())));
+                                        new NoTransactions(host.schema))));
         consumers =
                 ask(() ->
                         new ConsumerController(
@@ -188,7 +217,9 @@ final class PartitionBench implements AutoCloseable {
     /** Names this node the leader of both groups, and waits until it serves. */
     void lead(long term) {
         on(() -> partition.log().designated(designated(term)));
-        on(() -> consumers.log().designated(designated(term)));
+        if (partition.gaveUp() == null) {
+            on(() -> consumers.log().designated(designated(term)));
+        }
         until(this::isSettled);
     }
 
@@ -284,6 +315,7 @@ final class PartitionBench implements AutoCloseable {
         final AtomicInteger releases = new AtomicInteger();
         volatile long offset = -1;
         volatile boolean duplicate;
+        boolean followsCommitted;
         volatile @Nullable Failure failure;
 
         @Override
@@ -296,6 +328,11 @@ final class PartitionBench implements AutoCloseable {
         @Override
         public void failed(Failure why) {
             failure = why;
+        }
+
+        @Override
+        public boolean followsCommitted() {
+            return followsCommitted;
         }
     }
 

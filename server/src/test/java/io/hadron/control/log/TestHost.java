@@ -11,11 +11,15 @@ public final class TestHost {
     private TestHost() {}
 
     public static LogHost of(NodeId node) {
+        return of(node, Runtime.getRuntime().maxMemory());
+    }
+
+    public static LogHost of(NodeId node, long heapBytes) {
         return LogHost.of(
                 node,
                 InstantSource.system(),
                 () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE),
-                LogSizes.ofHeap(Runtime.getRuntime().maxMemory()));
+                LogSizes.ofHeap(heapBytes));
     }
 
     /** Opens a log from the shard's store. Only during a turn of the shard. */

@@ -2,6 +2,7 @@ package io.hadron.control.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.control.shard.HeapAccount.Use;
 import org.junit.jupiter.api.Test;
 
 class HeapAccountTest {
@@ -13,12 +14,31 @@ class HeapAccountTest {
         for (int pipeline = 0; pipeline < 50; pipeline++) {
             long own = memory.room(heap, 0);
             assertThat(own).isGreaterThan(10_000);
-            memory.add(own);
+            memory.add(Use.BACKLOG, own);
             all += own;
             assertThat(memory.room(heap, own)).isZero();
         }
         assertThat(all).isLessThan(heap / 2);
-        memory.add(-all);
+        memory.add(Use.BACKLOG, -all);
         assertThat(memory.room(heap, 0)).isGreaterThan(heap / 3);
+    }
+
+    @Test
+    void replicasAndTablesTakeRoomButStopNoOtherUse() {
+        long heap = 256L << 20;
+        HeapAccount account = new HeapAccount();
+        HeapAccount.Share table = account.open(1);
+        table.set(Use.IDS, 150 << 20);
+        assertThat(account.admits(heap, Use.IDS, 1)).isFalse();
+        assertThat(account.admits(heap, Use.TRANSACTIONS, 1 << 20)).isTrue();
+        assertThat(account.room(heap, 0)).isBetween(heap / 32, heap / 16);
+        assertThat(account.byGroup()).containsEntry(1L, 150L << 20);
+        table.close();
+        assertThat(account.byGroup()).isEmpty();
+        assertThat(account.room(heap, 0)).isGreaterThan(heap / 3);
+        for (int group = 0; group < 40_000; group++) {
+            account.open(group);
+        }
+        assertThat(account.room(heap, 0)).isLessThan(heap / 16);
     }
 }

@@ -4,20 +4,21 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.proto.wire.peer.TransactionMessage;
 
-/** The post of a test in which no transaction runs. */
-public final class NoTransactions implements TransactionPost {
+/** The post of a test without a transaction controller. */
+public record NoTransactions(MetadataView metadata) implements TransactionPost {
+    public NoTransactions() {
+        this(MetadataState.genesis());
+    }
+
     @Override
     public void send(TransactionMessage message) {
-        throw new AssertionError("unexpected " + message);
+        if (message.getAskedCount() == 0) {
+            throw new AssertionError("unexpected " + message);
+        }
     }
 
     @Override
     public void publish(long group, ProduceCall call) {
         throw new AssertionError("unexpected intent");
-    }
-
-    @Override
-    public MetadataView metadata() {
-        return MetadataState.genesis();
     }
 }
