@@ -16,10 +16,17 @@ import org.jspecify.annotations.Nullable;
  * A released version, built from the project's history on first use and cached outside the project.
  *
  * @param commit the released commit
+ * @param level the newest feature level that it knows
+ * @param refusal part of its message for data of a higher level
  */
-public record ReleasedBuild(String commit) {
-    /** The first released version, with feature level 1. */
-    public static final ReleasedBuild FIRST = new ReleasedBuild("219e1f6");
+public record ReleasedBuild(String commit, int level, String refusal) {
+    /** The first released version. */
+    public static final ReleasedBuild FIRST =
+            new ReleasedBuild("219e1f6", 1, "this version knows 1");
+
+    /** The last released version with the feature level before today's. */
+    public static final ReleasedBuild PREVIOUS =
+            new ReleasedBuild("aa437a39", 6, "this build knows levels up to 6");
 
     private static final int IMPOSSIBLE = 3;
 

@@ -73,7 +73,8 @@ public final class Lengths {
                     round("F90", 60, 0),
                     round("F91", 20, 0),
                     round("F100", 20, 100),
-                    round("F101", 10, 0));
+                    round("F101", 10, 0),
+                    round("F102", 60, 0));
 
     private Lengths() {}
 

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Replaces nodes of the first released version by the current version, and back, while clients of
- * both versions work. F90 uses a whole cluster, F91 a single node.
+ * Replaces nodes of a released version by the current version, and back, while clients of both
+ * versions work. F90 and F102 use a whole cluster, F91 a single node.
  */
 final class Upgrades {
     private static final String TODAY = "";
@@ -29,7 +29,7 @@ final class Upgrades {
                                 + " again",
                         "P1 C1 C2 C7",
                         1,
-                        trial -> play(trial, 3),
+                        trial -> play(trial, ReleasedBuild.FIRST, 3),
                         Need.HISTORY),
                 Scenario.of(
                         "F91",
@@ -37,12 +37,20 @@ final class Upgrades {
                                 + " upgraded again",
                         "P1 C1 C2 C7",
                         2,
-                        trial -> play(trial, 1),
+                        trial -> play(trial, ReleasedBuild.FIRST, 1),
+                        Need.HISTORY),
+                Scenario.of(
+                        "F102",
+                        "rolling upgrade from the previous feature level, downgrade, and upgrade"
+                                + " again",
+                        "P1 C1 C2 C7",
+                        1,
+                        trial -> play(trial, ReleasedBuild.PREVIOUS, 3),
                         Need.HISTORY));
     }
 
-    private static void play(Trial trial, int nodes) throws Exception {
-        String released = ReleasedBuild.FIRST.classPath();
+    private static void play(Trial trial, ReleasedBuild build, int nodes) throws Exception {
+        String released = build.classPath();
         Stage stage =
                 trial.stage(
                         ClusterOptions.direct(nodes),
@@ -57,7 +65,7 @@ final class Upgrades {
             replaceAll(trial, stage, released, "the released");
         }
         replaceAll(trial, stage, TODAY, "today's");
-        raiseLevel(trial, stage, released);
+        raiseLevel(trial, stage, build);
         for (ClientProgram program : programs) {
             String complaint = program.finish();
             trial.expect(complaint == null, "a client fails: " + complaint);
@@ -70,19 +78,20 @@ final class Upgrades {
      * Raises the feature level. From then on, the cluster uses the new formats, and must refuse the
      * released version.
      */
-    private static void raiseLevel(Trial trial, Stage stage, String released) throws Exception {
+    private static void raiseLevel(Trial trial, Stage stage, ReleasedBuild build) throws Exception {
         LevelChange change = stage.client().admin().upgrade(false);
         trial.note("the feature level goes from " + change.from() + " to " + change.to());
         trial.expect(
-                change.from() == 1 && change.to() > 1, "the feature level does not rise from 1");
+                change.from() == build.level() && change.to() > build.level(),
+                "the feature level does not rise from " + build.level());
         stage.awaitTraffic(TRAFFIC);
         Node node = stage.leader();
         trial.expect(node.stop() == 0, node.name() + " does not stop cleanly:\n" + node.log());
-        node.install(released);
+        node.install(build.classPath());
         node.begin();
         trial.expect(!node.awaitReadyOrExit(), "the released version is not refused");
         trial.expect(
-                node.log().contains("this version knows 1"),
+                node.log().contains(build.refusal()),
                 "the released version does not say why it cannot start:\n" + node.log());
         node.install(TODAY);
         node.start();
