@@ -131,6 +131,7 @@ public final class DemoNode implements AutoCloseable {
             command.add("server");
         } else {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.addAll(List.of(SHORT_LIVED.split(" ")));
             command.addAll(
                     List.of(
                             "--enable-native-access=ALL-UNNAMED",
