@@ -93,21 +93,20 @@ class LinksTest {
         return files(ROOT, ".md");
     }
 
-    private static List<Path> files(Path root, String suffix) throws IOException {
-        try (Stream<Path> all = Files.walk(root)) {
-            return all.filter(path -> path.toString().endsWith(suffix))
-                    .filter(path -> !isBuilt(root.relativize(path)))
-                    .toList();
-        }
-    }
-
-    private static boolean isBuilt(Path path) {
-        for (Path part : path) {
-            String name = part.toString();
-            if (name.equals("target") || name.equals(".git") || name.equals(".hadron")) {
-                return true;
+    /** Does not enter the folders of builds: their files come and go while the tests run. */
+    private static List<Path> files(Path folder, String suffix) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.toList()) {
+                String name = entry.getFileName().toString();
+                if (name.endsWith(suffix)) {
+                    found.add(entry);
+                } else if (Files.isDirectory(entry)
+                        && !Set.of("target", ".git", ".hadron").contains(name)) {
+                    found.addAll(files(entry, suffix));
+                }
             }
         }
-        return false;
+        return found;
     }
 }
