@@ -1,8 +1,13 @@
 package io.hadron.server.survive;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import java.io.File;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,35 +35,52 @@ final class ClassArchive {
                                         Collectors.joining(File.pathSeparator)));
         String jars = entries.get(true);
         String all = jars + File.pathSeparator + entries.get(false);
+        // The quick lane starts too few nodes to repay the archive.
+        if (!Boolean.parseBoolean(System.getProperty("hadron.class.archive", "true"))) {
+            return List.of("-cp", all);
+        }
         try {
-            Path folder =
-                    Files.createDirectories(
-                                    Path.of(
-                                            "target",
-                                            "class-archive",
-                                            Long.toString(ProcessHandle.current().pid())))
-                            .toAbsolutePath();
-            folder.resolve("libraries.jsa").toFile().deleteOnExit();
-            Path classes = folder.resolve("classes.txt");
-            String archive = "-XX:SharedArchiveFile=" + folder.resolve("libraries.jsa");
-            listClasses(all, classes);
-            // A JVM without a usable archive only starts more slowly, so the result is not checked.
-            new ProcessBuilder(
-                            NodeProcess.JAVA,
-                            "-Xshare:dump",
-                            "-XX:+UseSerialGC",
-                            "-XX:SharedClassListFile=" + classes,
-                            archive,
-                            "-cp",
-                            jars)
-                    .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("dump.log").toFile())
-                    .start()
-                    .waitFor();
-            return List.of(archive, "-Xlog:cds=off", "-Xlog:aot=off", "-cp", all);
+            Path folder = Files.createDirectories(Path.of("target", "class-archive"));
+            Path archive = folder.resolve("libraries.jsa").toAbsolutePath();
+            // All test processes share the archive, and the first one makes it.
+            try (FileChannel turn = FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
+                    FileLock _ = turn.lock()) {
+                if (!fits(archive, jars)) {
+                    Path classes = folder.resolve("classes.txt").toAbsolutePath();
+                    listClasses(all, classes);
+                    // A JVM without a usable archive only starts more slowly.
+                    java(archive, jars, "-Xshare:dump", "-XX:SharedClassListFile=" + classes);
+                }
+            }
+            return List.of(
+                    "-XX:SharedArchiveFile=" + archive,
+                    "-Xlog:cds=off",
+                    "-Xlog:aot=off",
+                    "-cp",
+                    all);
         } catch (Exception e) {
             throw new IllegalStateException("cannot make the class archive", e);
         }
+    }
+
+    private static boolean fits(Path archive, String jars) throws Exception {
+        return Files.exists(archive) && java(archive, jars, "-Xshare:on", "-version") == 0;
+    }
+
+    private static int java(Path archive, String jars, String mode, String option)
+            throws Exception {
+        return new ProcessBuilder(
+                        NodeProcess.JAVA,
+                        "-XX:+UseSerialGC",
+                        "-XX:SharedArchiveFile=" + archive,
+                        "-cp",
+                        jars,
+                        mode,
+                        option)
+                .redirectErrorStream(true)
+                .redirectOutput(archive.resolveSibling("java.log").toFile())
+                .start()
+                .waitFor();
     }
 
     private static void listClasses(String classPath, Path list) throws Exception {
