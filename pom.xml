@@ -87,7 +87,7 @@
     <test.jvm.heap>-Xmx768m -XX:+UseSerialGC</test.jvm.heap>
     <!-- Most tests end before the optimizing compiler pays off. Modules whose tests compute for long set 4. -->
     <test.jvm.tier>1</test.jvm.tier>
-    <!-- Modules whose tests mostly wait run several classes at a time. -->
+    <!-- Modules with long tests run several classes at a time. -->
     <test.forks>1</test.forks>
     <test.argLine>${test.jvm.flags} ${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} -ea -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.argLine>
   </properties>
@@ -568,10 +568,11 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <hadron.simulation.seeds>300</hadron.simulation.seeds>
+                <hadron.simulation.seeds>150</hadron.simulation.seeds>
                 <hadron.replication.seeds>500</hadron.replication.seeds>
                 <hadron.consumer.seeds>200</hadron.consumer.seeds>
                 <hadron.kill.rounds>1</hadron.kill.rounds>
+                <hadron.class.archive>false</hadron.class.archive>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.FaultKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ShrinkerTest {
 
     /** Nobody notices that the log is not read again unless a process or a term ends. */

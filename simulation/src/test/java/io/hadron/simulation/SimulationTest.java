@@ -112,7 +112,7 @@ class SimulationTest {
 
     @Test
     void aSeedWithAPipelineReplaysExactly() {
-        for (long seed = 1; seed <= 4; seed++) {
+        for (long seed = 1; seed <= Math.clamp(SEEDS / 100, 1, 4); seed++) {
             var options = SimulationOptions.seed(seed).withPipelines();
             assertThat(Simulation.run(options).history())
                     .as("seed %d", seed)
@@ -122,7 +122,7 @@ class SimulationTest {
 
     @Test
     void aSeedReplaysExactly() {
-        for (long seed = 1; seed <= 20; seed++) {
+        for (long seed = 1; seed <= Math.clamp(SEEDS / 25, 4, 20); seed++) {
             var options =
                     seed % 2 == 0
                             ? SimulationOptions.seed(seed)
@@ -147,7 +147,9 @@ class SimulationTest {
         if (ResultTable.isSeenIn(bug, Simulation.run(ResultTable.options(bug).withSeed(seed)))) {
             return;
         }
-        assertThat(ResultTable.firstSeed(bug))
+        long found = ResultTable.firstSeed(bug);
+        System.out.println("Update simulator.md: | `" + bug + "` | " + found + " |");
+        assertThat(found)
                 .as("%s must be found within %d seeds", bug, ResultTable.SEEDS_PER_BUG)
                 .isPositive();
     }

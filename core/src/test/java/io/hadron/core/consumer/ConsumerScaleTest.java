@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -128,6 +129,7 @@ class ConsumerScaleTest {
     }
 
     @Test
+    @Tag("slow")
     void singleAcksAndBatchAcks() {
         for (int round = 0; round < 3; round++) {
             System.out.printf(

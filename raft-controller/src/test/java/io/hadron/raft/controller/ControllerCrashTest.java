@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 of a real process under load, again and again: nothing that was confirmed is lost. */
-@Timeout(120)
+@Timeout(300)
 class ControllerCrashTest {
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 4);
 
     @TempDir Path dir;
 

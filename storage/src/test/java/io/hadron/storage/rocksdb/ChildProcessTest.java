@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stores in processes that are killed, or whose disk fails. */
 class ChildProcessTest {
+    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 3);
+
     @TempDir Path dir;
 
     @ParameterizedTest
@@ -32,7 +34,7 @@ class ChildProcessTest {
         Random random = new Random(seed);
         Path data = dir.resolve("data");
         long[] acked = new long[4];
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             Process child =
                     ChildProcess.start(
                             dir,

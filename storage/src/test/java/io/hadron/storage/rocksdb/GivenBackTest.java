@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class GivenBackTest {
      */
     @ParameterizedTest
     @CsvSource({"8000, true", "8000, false", "300, true", "300, false"})
+    @Tag("slow")
     void aLogThatLayBetweenThoseOfAnother(int payload, boolean drop) throws Exception {
         long bytes = (payload < 1024 ? 80 : 200) * Fixture.MIB;
         try (RocksStore store = fixture.create()) {

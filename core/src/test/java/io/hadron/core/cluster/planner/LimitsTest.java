@@ -14,6 +14,7 @@ import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ProblemCode;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,6 +23,7 @@ class LimitsTest {
     private final Scene scene = Scene.withNode();
 
     @Test
+    @Tag("slow")
     void partitionsOfTheClusterAreLimited() {
         for (int i = 0; i < 10; i++) {
             scene.applied(apply("r" + i, stream("s" + i, 10_000)));
