@@ -12,6 +12,10 @@
   <name>Hadron cli</name>
   <description>The hadron command</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hadron</groupId>

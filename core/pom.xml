@@ -11,4 +11,8 @@
   <artifactId>hadron-core</artifactId>
   <name>Hadron core</name>
   <description>Pure state machines; nothing on the class path but JSpecify</description>
+
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
 </project>

@@ -12,6 +12,10 @@
   <name>Hadron docs</name>
   <description>Generators of the reference pages, and the tests that hold the walls</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hadron</groupId>

@@ -63,17 +63,5 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- Only for the order of a parallel build: beside the simulator, which fills all processors, leaders lose their terms. -->
-      <groupId>io.hadron</groupId>
-      <artifactId>hadron-simulation</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 </project>

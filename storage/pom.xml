@@ -15,6 +15,7 @@
   <properties>
     <!-- Keys and values of the engine are bytes; the records that carry them are never compared. -->
     <errorprone.module>-Xep:ArrayRecordComponent:OFF</errorprone.module>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
