@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * restarted; in a cluster, single nodes can be killed. Not thread-safe.
  */
 public final class DemoNode implements AutoCloseable {
-    private static final long START_SECONDS = 60;
+    /** Longer than the limit of {@code server dev --nodes}, whose message names the cause. */
+    private static final long START_SECONDS = 150;
+
     private static final long STOP_SECONDS = 15;
     private static final Pattern READY =
             Pattern.compile("ready hadron://[^ :]+:([0-9]+) http://[^ :]+:([0-9]+).*");
