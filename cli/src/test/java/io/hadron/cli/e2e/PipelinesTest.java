@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -308,6 +309,7 @@ class PipelinesTest {
     }
 
     @Test
+    @Tag("slow")
     void theDemoFindsEveryStepOnce() {
         CliRun demo = CliRun.offline().run("demo", "pipeline", "--orders", "1001");
         assertThat(demo.code()).as(demo.err()).isZero();

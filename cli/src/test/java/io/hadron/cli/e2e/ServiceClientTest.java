@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,6 +168,7 @@ class ServiceClientTest {
     }
 
     @Test
+    @Tag("slow")
     void aLazyServiceStartsWhileTheBrokerIsAway(@TempDir Path folder) throws Exception {
         try (DemoNode node = DemoNode.start(folder.resolve("data"))) {
             assertThat(CliRun.at(node.url()).run("stream", "create", "orders").code()).isZero();
