@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Consumer;
+import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
@@ -64,6 +65,24 @@ class FailingBatchesTest extends LocalTest {
         }
         await().untilAsserted(() -> assertThat(values("letters")).containsExactly("bad"));
         assertThat(values("out")).containsExactlyInAnyOrder("a", "c");
+    }
+
+    @Test
+    void anExpiredBatchOfSeveralPartitionsMakesNoDeadLetters() {
+        hadron.patience(Duration.ZERO)
+                .applyYaml(
+                        "{kind: Group, metadata: {name: g}, spec: {stream: out, maxDeliveries: 1, deadLetter: letters}}");
+        hadron.publish("out", EVENT.partition(0));
+        hadron.publish("out", EVENT.partition(1));
+        Consumer consumer = hadron.subscription("out").group("g").open();
+        List<Delivery> both = List.of(consumer.poll(SOON), consumer.poll(SOON));
+        try (Transaction tx = hadron.begin(Duration.ofMinutes(1))) {
+            both.forEach(tx::ack);
+            tx.publish("in", EVENT).offset();
+            hadron.advance(Duration.ofSeconds(61));
+        }
+        assertThat(values("letters")).isEmpty();
+        assertThat(consumer.poll(SOON).attempt()).isEqualTo(2);
     }
 
     @Test

@@ -97,7 +97,8 @@ final class GroupParticipant {
         for (TxDecision decision : message.getDecisionsList()) {
             Ending ending = Ending.of(decision.getEnding());
             if (ending != null) {
-                leader.step(new ConsumerInput.EndLocks(decision.getId(), ending));
+                leader.step(
+                        new ConsumerInput.EndLocks(decision.getId(), ending, decision.getShared()));
             }
         }
     }

@@ -81,6 +81,10 @@ final class RunningTransaction {
         this.sinceNanos = term.shard().nanoTime();
     }
 
+    boolean hasSeveralAcks() {
+        return size.acks() > 1;
+    }
+
     void take(TransactionCall call) {
         TxRequest header = call.header();
         List<ControlGroup> targets = targets(header);

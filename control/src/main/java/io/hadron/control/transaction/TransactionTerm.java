@@ -90,8 +90,14 @@ final class TransactionTerm {
                                     TxDecision.newBuilder()
                                             .setId(decide.id())
                                             .setEnding(decide.ending().code())
+                                            .setShared(isShared(decide.id()))
                                             .addAllBaseOffsets(decide.baseOffsets()));
         }
+    }
+
+    private boolean isShared(long id) {
+        RunningTransaction transaction = running.get(id);
+        return transaction != null && transaction.hasSeveralAcks();
     }
 
     private void committed(TransactionEntry entry) {

@@ -138,8 +138,16 @@ public sealed interface ConsumerInput {
     record LockMessages(ObjectId group, long transaction, DeliveryToken token, OffsetRanges ranges)
             implements ConsumerInput {}
 
-    /** A transaction that may hold locks has ended. */
-    record EndLocks(long transaction, Ending ending) implements ConsumerInput {}
+    /**
+     * A transaction that may hold locks has ended.
+     *
+     * @param shared whether it had the acks of several messages, on any partitions
+     */
+    record EndLocks(long transaction, Ending ending, boolean shared) implements ConsumerInput {
+        public EndLocks(long transaction, Ending ending) {
+            this(transaction, ending, false);
+        }
+    }
 
     /** Records of a transaction have become visible, or were dropped. */
     record RecordsDecided(OffsetRanges ranges, boolean visible) implements ConsumerInput {}

@@ -5,7 +5,9 @@ import io.hadron.core.machine.MachineClock;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.ObjectId;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +110,8 @@ public final class ConsumerMachine {
         clock = new MachineClock(state.lastMs(), nowMs);
         this.committedEnd = committedEnd;
         Turn turn = new Turn(state, clock.nowMs());
+        Map<GroupState, List<AttemptRange>> last = new LinkedHashMap<>();
+        state.groups().forEach(group -> last.put(group, DeadLetters.inLastAttempt(group, lowMark)));
         turn.decide(new ConsumerEntry.TermBegun(term, turn.nowMs()));
         for (GroupState group : state.groups()) {
             GroupLeader leader = new GroupLeader();
@@ -117,7 +121,7 @@ public final class ConsumerMachine {
             leaders.put(group.id(), leader);
         }
         trim(turn, lowMark);
-        forEachGroup((group, leader) -> DeadLetters.giveUpExhausted(turn, group));
+        last.forEach((group, ranges) -> DeadLetters.giveUpExhausted(turn, group, ranges));
         forEachGroup((group, leader) -> DeadLetters.ask(turn, group, leader));
         return turn.done();
     }
@@ -378,7 +382,7 @@ public final class ConsumerMachine {
 
     /** For tests: checks all invariants of the whole state, which is slow. */
     public void checkInvariants() {
-        state.groups().forEach(group -> GroupAudit.check(group, state.lowMark(), clock != null));
+        state.groups().forEach(group -> GroupAudit.check(group, state.lowMark()));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Gives up messages, and requests their copies within a window. */
@@ -38,11 +39,28 @@ final class DeadLetters {
         }
     }
 
-    /** Gives up all waiting messages that have no attempts left. */
-    static void giveUpExhausted(Turn turn, GroupState group) {
+    /**
+     * Gives up the waiting messages that new settings leave without attempts. Messages that had
+     * none left before were spared, and keep their retry.
+     */
+    static void giveUpExhausted(Turn turn, GroupState group, GroupSettings before) {
         List<AttemptRange> exhausted = new ArrayList<>();
         group.waiting().visit(collector(group, exhausted));
+        exhausted.removeIf(range -> before.exhausted(range.attempt()));
         giveUpExhausted(turn, group, exhausted);
+    }
+
+    /** Returns the messages whose last attempt ends with the term, in the order of offsets. */
+    static List<AttemptRange> inLastAttempt(GroupState group, long lowMark) {
+        List<AttemptRange> last = new ArrayList<>();
+        group.inFlight()
+                .forEach(delivery -> {
+                    OffsetRanges held = group.locks().unlocked(GroupState.liveRanges(delivery));
+                    TakeBack.visitAttempted(
+                            delivery, held.minus(held.below(lowMark)), collector(group, last));
+                });
+        last.sort(Comparator.comparingLong(AttemptRange::from));
+        return last;
     }
 
     static void giveUpExhausted(Turn turn, GroupState group, List<AttemptRange> exhausted) {

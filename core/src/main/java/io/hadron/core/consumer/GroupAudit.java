@@ -24,21 +24,17 @@ final class GroupAudit {
      * Checks that each offset below the head is outstanding in at most one place, that no offset
      * above the head is outstanding, and that all counts are right.
      */
-    static void check(GroupState group, long lowMark, boolean leading) {
-        new GroupAudit(group).check(lowMark, leading);
+    static void check(GroupState group, long lowMark) {
+        new GroupAudit(group).check(lowMark);
     }
 
-    private void check(long lowMark, boolean leading) {
+    private void check(long lowMark) {
         Invariant.check(
                 group.head() >= lowMark, "head %d is below the low mark %d", group.head(), lowMark);
         group.inFlight().forEach(this::checkDelivery);
         group.waiting()
                 .visit((from, to, attempts, notBeforeMs) -> {
                     Invariant.check(attempts >= 0, "negative attempts at offset %d", from);
-                    Invariant.check(
-                            !leading || !group.settings().exhausted(attempts),
-                            "offset %d waits without attempts left",
-                            from);
                     claim(from, to, lowMark);
                     waiting += to - from;
                 });

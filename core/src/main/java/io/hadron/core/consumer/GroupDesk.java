@@ -28,12 +28,13 @@ final class GroupDesk {
             return new LimitExceeded("groups on a partition", ConsumerLimits.MAX_GROUPS);
         }
         if (group == null || input.revision() > group.revision()) {
+            GroupSettings before = group == null ? input.settings() : group.settings();
             long start = Math.clamp(input.startOffset(), turn.state().lowMark(), committedEnd);
             turn.decide(
                     new ConsumerEntry.GroupDefined(
                             input.group(), input.revision(), input.settings(), start));
             if (group != null) {
-                DeadLetters.giveUpExhausted(turn, group);
+                DeadLetters.giveUpExhausted(turn, group, before);
             } else {
                 leaders.put(input.group(), new GroupLeader());
             }

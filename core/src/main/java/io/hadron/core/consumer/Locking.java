@@ -9,6 +9,9 @@ import java.util.Objects;
 
 /** Decides on acks in transactions: locks messages, and ends the locks with their transaction. */
 final class Locking {
+    /** Clients process later attempts alone, so a failure is then the message's own. */
+    private static final int LAST_SHARED_ATTEMPT = 2;
+
     private final Map<ObjectId, GroupLeader> leaders;
 
     Locking(Map<ObjectId, GroupLeader> leaders) {
@@ -62,8 +65,15 @@ final class Locking {
         List<Freed> freed = new ArrayList<>();
         for (GroupState group : turn.state().groups()) {
             for (LockTable.Lock lock : group.locks().of(input.transaction())) {
+                Delivery delivery = group.inFlight().require(lock.number());
                 freed.add(
-                        new Freed(group, group.inFlight().require(lock.number()), lock.offsets()));
+                        new Freed(
+                                group,
+                                delivery,
+                                lock.offsets(),
+                                input.shared()
+                                        ? inSharedAttempt(delivery, lock)
+                                        : OffsetRanges.empty()));
             }
         }
         if (!freed.isEmpty()) {
@@ -72,7 +82,22 @@ final class Locking {
         }
     }
 
-    private record Freed(GroupState group, Delivery delivery, OffsetRanges range) {}
+    private static OffsetRanges inSharedAttempt(Delivery delivery, LockTable.Lock lock) {
+        OffsetRanges.Builder early = OffsetRanges.builder();
+        delivery.visitLive(
+                lock.from(),
+                lock.to(),
+                (from, to, attempt, none) -> {
+                    if (attempt <= LAST_SHARED_ATTEMPT) {
+                        early.add(from, to);
+                    }
+                });
+        return early.build();
+    }
+
+    /** A neighbour may have caused the rollback of the spared messages, so they get a retry. */
+    private record Freed(
+            GroupState group, Delivery delivery, OffsetRanges range, OffsetRanges spared) {}
 
     private void rolledBack(Turn turn, Freed freed, Ending ending) {
         GroupState group = freed.group();
@@ -85,18 +110,23 @@ final class Locking {
                     new ConsumerEffect.CreditChanged(
                             delivery.member(), delivery.number(), -freed.range().count()));
         }
-        if (ending != Ending.WITHDRAWN) {
+        if (ending == Ending.LOST) {
+            return; // the attempt does not count
+        }
+        if (ending == Ending.REVOKED) {
             List<AttemptRange> exhausted = new ArrayList<>();
             group.waiting()
                     .visit(
                             freed.range().first(),
                             freed.range().end(),
                             DeadLetters.collector(group, exhausted));
+            exhausted.removeIf(range -> freed.spared().contains(range.from()));
             DeadLetters.giveUpExhausted(turn, group, exhausted);
         } else if (connected) {
             Settler.renew(turn, leader, delivery, freed.range());
         } else {
-            new Settler(turn, group, leader, delivery.member()).nackFor(delivery, freed.range());
+            new Settler(turn, group, leader, delivery.member())
+                    .nackFor(delivery, freed.range(), freed.spared());
         }
     }
 

@@ -52,11 +52,21 @@ final class Settler {
         turn.effect(new ConsumerEffect.SettleReply(results, early));
     }
 
-    /** Fails the attempt of live messages whose member is gone, as its nack would have. */
-    void nackFor(Delivery delivery, OffsetRanges ranges) {
+    /**
+     * Fails the attempt of live messages whose member is gone, as its nack would have.
+     *
+     * @param spared those of the messages that must not be given up
+     */
+    void nackFor(Delivery delivery, OffsetRanges ranges, OffsetRanges spared) {
         DeliveryToken token =
                 new DeliveryToken(turn.state().term(), group.epoch(), delivery.number());
-        nack(SettleItem.nack(token, ranges, SettleItem.BACKOFF), delivery, ranges);
+        OffsetRanges others = ranges.minus(spared);
+        nack(SettleItem.nack(token, others, SettleItem.BACKOFF), delivery, others);
+        nack(
+                new SettleItem(
+                        token, SettleItem.SettleAction.SPARE, spared, SettleItem.BACKOFF, ""),
+                delivery,
+                spared);
         decide();
     }
 

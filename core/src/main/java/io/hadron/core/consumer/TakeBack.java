@@ -22,7 +22,7 @@ final class TakeBack {
                             && delivery.liveCount() > group.locks().countOf(delivery.number())) {
                         OffsetRanges held = group.locks().unlocked(GroupState.liveRanges(delivery));
                         items.add(item(delivery, held));
-                        visit(delivery, held, collector);
+                        visitAttempted(delivery, held, collector);
                     }
                 });
         decide(turn, group, ReturnCause.MEMBER_GONE, items, exhausted);
@@ -59,7 +59,7 @@ final class TakeBack {
                                 group.locks()
                                         .unlocked(late(turn.nowMs(), delivery, deadlines, leader));
                         if (!late.isEmpty()) {
-                            visit(delivery, late, collector);
+                            visitAttempted(delivery, late, collector);
                             items.add(item(delivery, late));
                         }
                     }
@@ -101,7 +101,9 @@ final class TakeBack {
         return late.build();
     }
 
-    private static void visit(Delivery delivery, OffsetRanges ranges, RunVisitor visitor) {
+    /** Skips buffered messages: a spared one has no attempts left, but must still get its retry. */
+    static void visitAttempted(Delivery delivery, OffsetRanges live, RunVisitor visitor) {
+        OffsetRanges ranges = live.minus(delivery.uncounted());
         for (int i = 0; i < ranges.size(); i++) {
             delivery.visitLive(ranges.from(i), ranges.to(i), visitor);
         }

@@ -40,14 +40,16 @@ final class ConsumerModel {
         lastMs = nowMs;
         term = newTerm;
         committedEnd = end;
+        trim(mark);
         for (ModelGroup group : groups.values()) {
+            TreeMap<Long, ModelPlace> before = new TreeMap<>(group.unfinished);
             group.unfinished.replaceAll((o, place) ->
                     place instanceof ModelPlace.Flying f
                             ? new ModelPlace.Postponed(f.counted(), 0)
                             : place);
+            group.giveUpExhausted(
+                    o -> before.get(o) instanceof ModelPlace.Flying f && f.isAttempt());
         }
-        trim(mark);
-        groups.values().forEach(ModelGroup::giveUpExhausted);
     }
 
     void step(ConsumerInput input) {
@@ -107,8 +109,9 @@ final class ConsumerModel {
             groups.put(in.group(), new ModelGroup(in.group(), in.revision(), in.settings(), start));
         } else if (in.revision() > group.revision) {
             group.revision = in.revision();
+            GroupSettings before = group.settings;
             group.settings = in.settings();
-            group.giveUpExhausted();
+            group.giveUpExhausted(o -> !before.exhausted(group.unfinished.get(o).attempts()));
         }
     }
 
@@ -154,11 +157,28 @@ final class ConsumerModel {
             stale.add(settle(group, in.member(), item, givenUp));
         }
         group.giveUp(givenUp);
+        for (SettleItem item : in.items()) {
+            if (item.kind() == SettleItem.SettleAction.RETURN
+                    && item.token().term() == term
+                    && item.token().epoch() == group.epoch) {
+                giveBack(group, in.member(), item);
+            }
+        }
         if (group.credit.containsKey(in.member())) {
             group.activeMs.put(in.member(), nowMs);
             group.idle.remove(in.member());
         }
         return stale;
+    }
+
+    private void giveBack(ModelGroup group, long member, SettleItem item) {
+        for (long o : group.flying(item.token().number())) {
+            ModelPlace.Flying flying = (ModelPlace.Flying) group.unfinished.get(o);
+            if (flying.member() == member && flying.buffer() != null && item.ranges().contains(o)) {
+                group.unfinished.put(o, new ModelPlace.Postponed(flying.counted(), 0));
+                lastMs = nowMs;
+            }
+        }
     }
 
     private OffsetRanges settle(
@@ -192,6 +212,9 @@ final class ConsumerModel {
     }
 
     private void settle(ModelGroup group, SettleItem item, long o, List<GiveUp> givenUp) {
+        if (item.kind() == SettleItem.SettleAction.RETURN) {
+            return; // it takes effect after the other items
+        }
         ModelPlace.Flying flying = (ModelPlace.Flying) group.unfinished.get(o);
         int attempts = flying.attempts();
         lastMs = item.kind().keeps() ? lastMs : nowMs;
@@ -204,13 +227,14 @@ final class ConsumerModel {
                 group.unfinished.remove(o);
                 group.acked.get(flying.number()).add(o);
             }
-            case NACK -> {
+            case NACK, SPARE -> {
                 long delay =
                         item.delayMs() == SettleItem.BACKOFF
                                 ? group.settings.backoff().delayAfter(attempts).toMillis()
                                 : item.delayMs();
                 group.unfinished.put(o, new ModelPlace.Postponed(attempts, nowMs + delay));
-                if (group.settings.exhausted(attempts)) {
+                if (item.kind() == SettleItem.SettleAction.NACK
+                        && group.settings.exhausted(attempts)) {
                     givenUp.add(new GiveUp(o, attempts, DeadLetterOrigin.Cause.EXHAUSTED));
                 }
             }
@@ -222,7 +246,6 @@ final class ConsumerModel {
                     givenUp.add(new GiveUp(o, attempts, DeadLetterOrigin.Cause.REJECTED));
                 }
             }
-            case SPARE, RETURN -> throw new AssertionError("the model plays no " + item.kind());
             case EXTEND -> {
                 long more =
                         item.delayMs() == SettleItem.BACKOFF
@@ -236,7 +259,7 @@ final class ConsumerModel {
                                     flying.number(), flying.member(), attempts, until, null));
                 }
             }
-            case TAKE, TAKE_DURABLY -> {}
+            case TAKE, TAKE_DURABLY, RETURN -> {}
         }
     }
 

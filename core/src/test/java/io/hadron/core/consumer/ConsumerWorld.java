@@ -43,7 +43,7 @@ final class ConsumerWorld {
     private final TreeMap<ObjectId, DeadLetterId> published = new TreeMap<>();
     private final List<Inbox> inboxes = new ArrayList<>();
     private final List<DeliveryPlan> open = new ArrayList<>();
-    private final TreeMap<Long, Integer> extended = new TreeMap<>();
+    private final RandomVerdicts verdicts;
     private final Twins twins;
     private final boolean countsTakes;
     private ConsumerModel committedModel = new ConsumerModel();
@@ -58,6 +58,7 @@ final class ConsumerWorld {
 
     ConsumerWorld(long seed, Tamper tamper) {
         this.random = new Random(seed);
+        this.verdicts = new RandomVerdicts(random);
         this.tamper = tamper;
         // With a planted bug the twins would disagree: then only the outcome is judged.
         this.countsTakes = seed % 4 != 0;
@@ -120,7 +121,7 @@ final class ConsumerWorld {
                 step(new ConsumerInput.LogTrimmed(lowMark));
             }
             case 7 -> {
-                OffsetRanges some = some(Math.max(0, end - 20));
+                OffsetRanges some = verdicts.some(Math.max(0, end - 20));
                 step(new ConsumerInput.SkipRange(group, some));
                 skipped.add(some);
             }
@@ -219,7 +220,7 @@ final class ConsumerWorld {
                     same.group().equals(inbox.group()) && same.member() == inbox.member()
                             ? same
                             : inbox;
-            items.add(item(from));
+            items.add(verdicts.item(from.token(), from.ranges()));
         }
         if (random.nextInt(3) == 0) {
             inboxes.remove(inbox);
@@ -229,6 +230,7 @@ final class ConsumerWorld {
     }
 
     private void settle(ConsumerInput.Settle input) {
+        input.items().forEach(checker(input.group())::asked);
         ConsumerStep step = twins.settle(input, clock());
         ConsumerEffect.SettleReply reply = Twins.reply(step);
         boolean target = first(input.group()).deadLetter() != null;
@@ -241,42 +243,6 @@ final class ConsumerWorld {
                 .add(() ->
                         input.items()
                                 .forEach(i -> checker(input.group()).perhapsFinished(i.ranges())));
-    }
-
-    private SettleItem item(Inbox inbox) {
-        OffsetRanges.Builder picked = OffsetRanges.builder();
-        boolean all = random.nextBoolean();
-        for (int i = 0; i < inbox.ranges().size(); i++) {
-            for (long o : range(inbox.ranges().from(i), inbox.ranges().to(i))) {
-                if (all || random.nextBoolean()) {
-                    picked.add(o);
-                }
-            }
-        }
-        OffsetRanges ranges =
-                random.nextInt(15) == 0 || picked.isEmpty() ? some(0) : picked.build();
-        long delay =
-                random.nextInt(3) == 0
-                        ? SettleItem.BACKOFF
-                        : random.nextInt(random.nextInt(3) == 0 ? 6_000 : 300);
-        return switch (random.nextInt(14)) {
-            case 0, 1, 2, 3, 4, 5 -> SettleItem.ack(inbox.token(), ranges);
-            case 6, 7, 8 -> SettleItem.nack(inbox.token(), ranges, delay);
-            case 9 -> SettleItem.reject(inbox.token(), ranges, "no good");
-            case 10, 11 -> SettleItem.take(inbox.token(), ranges, random.nextBoolean());
-            default ->
-                    extended.merge(inbox.token().number(), 1, Integer::sum) > 6
-                            ? SettleItem.ack(inbox.token(), ranges)
-                            : SettleItem.extend(inbox.token(), ranges, delay);
-        };
-    }
-
-    private OffsetRanges some(long from) {
-        long start = from + random.nextInt(10);
-        return OffsetRanges.builder()
-                .add(start, start + 1 + random.nextInt(3))
-                .add(start + 5)
-                .build();
     }
 
     private void letters(ObjectId group) {
@@ -404,7 +370,7 @@ final class ConsumerWorld {
         term += 1 + random.nextInt(2);
         checkers.values().forEach(HistoryChecker::termOver);
         ConsumerStep step = twins.lead(term, lowMark, end, clock());
-        extended.clear();
+        verdicts.forget();
         movedPlans.clear();
         took(step);
     }
@@ -487,13 +453,5 @@ final class ConsumerWorld {
 
     private static boolean isRecord(long offset) {
         return ((offset * 2654435761L) >>> 7) % 9 != 0;
-    }
-
-    private static List<Long> range(long from, long to) {
-        List<Long> offsets = new ArrayList<>();
-        for (long o = from; o < to; o++) {
-            offsets.add(o);
-        }
-        return offsets;
     }
 }

@@ -31,6 +31,7 @@ final class HistoryChecker {
     private final TreeSet<Long> acked = new TreeSet<>();
     private final TreeMap<Long, Integer> attempts = new TreeMap<>();
     private final TreeMap<Long, Integer> handedOut = new TreeMap<>();
+    private final TreeMap<Long, Integer> spared = new TreeMap<>();
     private final TreeMap<Long, Hold> holds = new TreeMap<>();
     private final TreeMap<Long, Long> notBefore = new TreeMap<>();
     private final TreeMap<Long, Integer> copies = new TreeMap<>();
@@ -68,7 +69,9 @@ final class HistoryChecker {
                         range.attempt() > last,
                         "G5: attempts of " + o + " went from " + last + " to " + range.attempt());
                 require(
-                        maxDeliveries == 0 || range.attempt() <= maxDeliveries,
+                        maxDeliveries == 0
+                                || range.attempt() <= maxDeliveries
+                                || range.attempt() <= spared.getOrDefault(o, 0) + 1,
                         "C5: too many attempts: " + o);
                 attempts.put(o, counted ? range.attempt() : last);
                 handedOut.put(o, range.attempt());
@@ -96,7 +99,9 @@ final class HistoryChecker {
     }
 
     private void settled(SettleItem item, long o, long decidedMs, boolean hasTarget) {
-        attempts.merge(o, handedOut.getOrDefault(o, 0), Math::max);
+        if (item.kind() != SettleItem.SettleAction.RETURN) {
+            attempts.merge(o, handedOut.getOrDefault(o, 0), Math::max);
+        }
         switch (item.kind()) {
             case ACK -> {
                 require(
@@ -143,6 +148,18 @@ final class HistoryChecker {
         copyLog.put(letter.id(), offset);
         require(copies.merge(offset, 1, Integer::sum) <= seeks + 1, "C5: two copies of " + offset);
         holds.remove(offset);
+    }
+
+    /** A spared or returned message may get one more attempt, even if the answer is lost. */
+    void asked(SettleItem item) {
+        if (item.kind() == SettleItem.SettleAction.SPARE
+                || item.kind() == SettleItem.SettleAction.RETURN) {
+            handedOut.forEach((o, attempt) -> {
+                if (item.ranges().contains(o)) {
+                    spared.merge(o, attempt, Math::max);
+                }
+            });
+        }
     }
 
     /** A call whose answer was never sent, or a skip: both outcomes are right. */

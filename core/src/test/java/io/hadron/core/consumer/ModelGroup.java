@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One group, one map entry per unfinished offset: slow and plain, to compare the machine with. */
@@ -25,8 +26,12 @@ final class ModelGroup {
                 long number, long member, int attempts, long deadlineMs, @Nullable Buffer buffer)
                 implements ModelPlace {
 
+            boolean isAttempt() {
+                return buffer == null || buffer.counted();
+            }
+
             int counted() {
-                return buffer == null || buffer.counted() ? attempts : attempts - 1;
+                return isAttempt() ? attempts : attempts - 1;
             }
         }
 
@@ -125,10 +130,12 @@ final class ModelGroup {
     }
 
     /** In the order of offsets. */
-    void giveUpExhausted() {
+    void giveUpExhausted(LongPredicate which) {
         List<GiveUp> all = new ArrayList<>();
         unfinished.forEach((offset, place) -> {
-            if (place instanceof ModelPlace.Postponed w && settings.exhausted(w.attempts())) {
+            if (place instanceof ModelPlace.Postponed w
+                    && settings.exhausted(w.attempts())
+                    && which.test(offset)) {
                 all.add(new GiveUp(offset, w.attempts(), DeadLetterOrigin.Cause.EXHAUSTED));
             }
         });
@@ -146,7 +153,7 @@ final class ModelGroup {
         for (var e : taken) {
             int attempts = ((ModelPlace.Flying) e.getValue()).counted();
             unfinished.put(e.getKey(), new ModelPlace.Postponed(attempts, 0));
-            if (settings.exhausted(attempts)) {
+            if (settings.exhausted(attempts) && ((ModelPlace.Flying) e.getValue()).isAttempt()) {
                 all.add(new GiveUp(e.getKey(), attempts, DeadLetterOrigin.Cause.EXHAUSTED));
             }
         }
