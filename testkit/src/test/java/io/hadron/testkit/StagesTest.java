@@ -234,6 +234,31 @@ class StagesTest extends LocalTest {
     }
 
     @Test
+    void noHeldTaskBeginsAfterAPauseHasReturned() {
+        hadron.patience(Duration.ZERO)
+                .applyYaml(
+                        "{kind: Pipeline, metadata: {name: p}, spec: {input: out, stages: [{name: a}]}}");
+        CountDownLatch wake = new CountDownLatch(1);
+        AtomicInteger begun = new AtomicInteger();
+        hadron.stage("p", "a")
+                .maxInFlight(1)
+                .handle(_ -> {
+                    begun.incrementAndGet();
+                    wake.await();
+                    return StageOutcome.done();
+                });
+        hadron.publish("out", Event.record(null, "runs").partition(0));
+        await().until(() -> begun.get() == 1);
+        hadron.publish("out", Event.record(null, "held").partition(1));
+        admin.pause("p");
+        wake.countDown();
+        await().until(() -> admin.describe("p").stages().getFirst().inFlight() == 0);
+        assertThat(begun).hasValue(1);
+        admin.resume("p");
+        await().until(() -> begun.get() == 2);
+    }
+
+    @Test
     void anEventThatIsGivenUpGoesToTheDeadLetters() {
         pipeline(
                 "deadLetter: letters, stages: [{name: a, retry: {maxAttempts: 3, backoff: {from: 1h}}}]");

@@ -61,6 +61,7 @@ public interface PipelineAdmin {
 
     /**
      * Starts no instances and hands out no tasks until {@link #resume}. Running attempts may end.
+     * The call takes a second, after which workers begin none of the tasks that they hold.
      */
     void pause(String pipeline);
 

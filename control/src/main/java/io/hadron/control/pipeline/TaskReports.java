@@ -158,7 +158,7 @@ final class TaskReports {
                 switch (report.getKind()) {
                     case TASK_TAKE -> desk.take(worker, token, now);
                     case TASK_TAKE_DURABLY -> {
-                        boolean taken = desk.take(worker, token, now);
+                        boolean taken = desk.permit(worker, token, now);
                         writer.machine.hurry();
                         yield taken;
                     }

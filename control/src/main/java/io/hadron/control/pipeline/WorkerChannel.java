@@ -153,7 +153,7 @@ public final class WorkerChannel {
                             .setOffset(task.offset())
                             .setRun(task.run())
                             .setAttempt(task.attempt())
-                            .setConfirm(task.confirm())
+                            .setConfirm(task.confirm() || worker.isPaused())
                             .setShape(graphs.indexOf(task.graph())));
         }
         return push.build();

@@ -42,9 +42,6 @@ public final class TaskDesk {
 
     private static final long STEAL_CHECK_MS = 500;
 
-    /** A worker asks before it begins a task that it has held for this long. */
-    private static final long ASKS_AFTER_MS = 500;
-
     private final PipelineState state;
     private final OpenRecord record;
     private final MachineClock clock;
@@ -266,21 +263,18 @@ public final class TaskDesk {
     public record Held(Ref ref, StageSpec spec, long keyHash) {}
 
     /**
-     * Begins the attempt. Returns false if the task is stale, or if it has waited at the worker and
-     * its pipeline is paused. The task then goes back without an attempt.
+     * Answers a worker that asks before it begins. In a pause the task goes back without an
+     * attempt.
      */
-    public boolean take(Worker worker, long token, long driverMs) {
-        Offer offer = worker.pipeline.paused ? live(worker, token) : null;
-        if (offer != null
-                && offer.deadlineMs == 0
-                && clock.advance(driverMs) - offer.offeredMs >= ASKS_AFTER_MS) {
-            crew(worker).untaken.remove(offer);
-            requeue(offer);
+    public boolean permit(Worker worker, long token, long driverMs) {
+        if (worker.isPaused()) {
+            giveBack(worker, token);
         }
-        return begin(worker, token, driverMs);
+        return take(worker, token, driverMs);
     }
 
-    private boolean begin(Worker worker, long token, long driverMs) {
+    /** Counts the attempt that a worker has begun. Returns false if the task is stale. */
+    public boolean take(Worker worker, long token, long driverMs) {
         Offer offer = live(worker, token);
         if (offer != null && offer.deadlineMs == 0) {
             long now = clock.advance(driverMs);
@@ -296,7 +290,7 @@ public final class TaskDesk {
      * Gives the attempt at least this much time from now on. Returns false if the task is stale.
      */
     public boolean extend(Worker worker, long token, long moreMs, long driverMs) {
-        Offer offer = begin(worker, token, driverMs) ? live(worker, token) : null;
+        Offer offer = take(worker, token, driverMs) ? live(worker, token) : null;
         if (offer != null) {
             long more = Math.clamp(moreMs, 0, StageSpec.MAX_TIMEOUT.toMillis());
             limit(offer, Math.max(offer.deadlineMs, clock.advance(driverMs) + more));
@@ -393,7 +387,7 @@ public final class TaskDesk {
 
     /** Ends an offer. Returns it as taken, or null if it is stale. */
     private @Nullable Offer finish(Worker worker, long token, long driverMs) {
-        Offer offer = begin(worker, token, driverMs) ? live(worker, token) : null;
+        Offer offer = take(worker, token, driverMs) ? live(worker, token) : null;
         release(worker, token);
         return offer;
     }

@@ -38,6 +38,10 @@ public final class Worker {
         return stage;
     }
 
+    public boolean isPaused() {
+        return pipeline.paused;
+    }
+
     boolean hasRoom() {
         return held.size() < window && heldBytes < PipelineLimits.WORKER_BYTES;
     }

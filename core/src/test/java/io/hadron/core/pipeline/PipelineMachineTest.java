@@ -113,10 +113,20 @@ class PipelineMachineTest {
         rig.start(0);
         Task held = rig.offer().getFirst();
         rig.machine.pause(Rig.ID, true);
-        rig.now += 500;
-        assertThat(rig.machine.desk().take(worker, held.token(), rig.now)).isFalse();
+        assertThat(rig.machine.desk().permit(worker, held.token(), rig.now)).isFalse();
         rig.machine.pause(Rig.ID, false);
         assertThat(rig.offer()).extracting(Task::attempt).containsExactly(1);
+    }
+
+    @Test
+    void aTaskThatBeganBeforeAPauseKeepsItsResult() {
+        Worker worker = rig.join("a", 5);
+        rig.start(0);
+        Task begun = rig.offer().getFirst();
+        rig.machine.pause(Rig.ID, true);
+        rig.now += 500;
+        rig.machine.desk().take(worker, begun.token(), rig.now);
+        assertThat(rig.complete(begun)).isTrue();
     }
 
     @Test

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -291,6 +292,10 @@ public final class PipelineCalls implements PipelineAdmin {
     @Override
     public void pause(String pipeline) {
         orderAll(pipeline, request(PipelineOrder.ORDER_PAUSE));
+        // Workers begin a fresh task without asking. The rest of the wait covers its way to them.
+        Calls.await(
+                new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, 2 * ReceivedTask.SURE_MS, TimeUnit.MILLISECONDS));
     }
 
     @Override

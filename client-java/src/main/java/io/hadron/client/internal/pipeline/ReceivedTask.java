@@ -27,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A task from its arrival to its last report. Used on a handler's thread. */
 final class ReceivedTask implements StageTask {
-    /** After this time in the buffer, the leader may have given the task to an idle worker. */
-    private static final long SURE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** After this time in the buffer, the task may have moved, or its pipeline may be paused. */
+    static final long SURE_MS = 500;
+
+    private static final long SURE_NANOS = TimeUnit.MILLISECONDS.toNanos(SURE_MS);
 
     private static final int REASON_LENGTH = 200;
 
