@@ -7,6 +7,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.admin.ChangeSet;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -81,5 +82,29 @@ class OutputTimesTest extends LocalTest {
                 });
         assertThat(state(publish("k", "v"))).isEqualTo("PARKED");
         assertThat(values("short")).isEmpty();
+    }
+
+    @Test
+    void anOutputHasTheSizeLimitOfAPublisher() {
+        hadron.applyYaml("{kind: Stream, metadata: {name: small}, spec: {maxRecordSize: 100B}}");
+        pipeline(
+                "stages: [{name: a, retry: {maxAttempts: 1}, outputs: [{name: o, stream: small}]}]");
+        work("a", task -> output(task.root().valueText()));
+        publish("k", "x".repeat(100));
+        assertThat(state(publish("k", "x".repeat(101)))).isEqualTo("PARKED");
+        assertThat(values("small")).hasSize(1);
+    }
+
+    @Test
+    void aDueTimeInSecondsIsNamed() {
+        List<String> notices = new CopyOnWriteArrayList<>();
+        try (HadronClient client =
+                HadronClient.builder(hadron.url()).onNotice(notices::add).connect()) {
+            client.publisher("in")
+                    .publish(
+                            Event.record(null, "v").deliverAt(Instant.ofEpochMilli(1_900_000_000)));
+        }
+        assertThat(notices)
+                .anyMatch(text -> text.contains("due at once") && text.contains("in seconds"));
     }
 }

@@ -100,6 +100,16 @@ final class Events {
         return reader.record();
     }
 
+    /** Returns the size of a stored record as publishers compare it with maxRecordSize. */
+    static long size(ByteBuffer bytes) {
+        RecordView record = record(bytes);
+        return BatchBuilder.singleRecordBound(
+                        Math.max(0, record.keySize()),
+                        Math.max(0, record.valueSize()),
+                        record.headers())
+                - BatchBuilder.singleRecordBound(0, 0, List.of());
+    }
+
     static @Nullable String text(RecordView record, String header) {
         ByteBuffer value = record.header(header);
         return value == null ? null : StandardCharsets.UTF_8.decode(value).toString();

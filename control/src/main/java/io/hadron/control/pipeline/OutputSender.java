@@ -169,7 +169,7 @@ final class OutputSender {
                             loaded.payloads(),
                             producer,
                             writer.partition.place(),
-                            writer.nowMs());
+                            writer.services.clock().wallMs());
             Payload payload = new HeapPayload(bytes);
             BatchInfo info =
                     BatchInfo.idempotent(

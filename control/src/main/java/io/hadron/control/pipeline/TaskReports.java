@@ -14,7 +14,6 @@ import io.hadron.core.pipeline.TaskDesk;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.KeyHash;
-import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TaskOutput;
@@ -34,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * can always be written. Shard thread only.
  */
 final class TaskReports {
-    /** Largest overhead of a record's encoding, beyond key, value and headers. */
-    private static final int RECORD_OVERHEAD = 64;
+    /** Publishers count up to this many bytes for each encoded byte of a record. */
+    private static final int MOST_COUNTED = 5;
 
     /**
      * An answer waits this long for outputs. The worker sends no further reports while several
@@ -267,19 +266,22 @@ final class TaskReports {
                     what + " goes to " + declared.stream() + ", which was deleted");
         }
         long limit = Math.min(PipelineLimits.RECORD_BYTES, stream.spec().maxRecordSize().bytes());
-        if (output.bytes().remaining() - RecordBatchLayout.HEADER_SIZE > limit + RECORD_OVERHEAD) {
+        if (output.bytes().remaining() > limit / MOST_COUNTED
+                && Events.size(output.bytes()) > limit) {
             throw new Refused(
                     ErrorCode.RECORD_TOO_LARGE,
                     what
                             + " has "
-                            + output.bytes().remaining()
+                            + Events.size(output.bytes())
                             + " bytes, "
                             + limit
                             + " are allowed");
         }
         String untimely =
                 OutputTimes.problemOf(
-                        output.bytes(), OutputTimes.retentionMs(stream), writer.nowMs());
+                        output.bytes(),
+                        OutputTimes.retentionMs(stream),
+                        writer.services.clock().wallMs());
         if (untimely != null) {
             throw new Refused(ErrorCode.INVALID_TIMESTAMP, what + ": " + untimely);
         }

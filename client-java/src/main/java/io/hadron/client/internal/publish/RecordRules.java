@@ -40,6 +40,7 @@ public final class RecordRules {
     private final NowAndThen corrected = new NowAndThen();
     private final NowAndThen misnamed = new NowAndThen();
     private final NowAndThen skipped = new NowAndThen();
+    private final NowAndThen misdated = new NowAndThen();
 
     /** Creates the rules for the stream with this name. */
     public RecordRules(String name, Lane lane) {
@@ -121,6 +122,14 @@ public final class RecordRules {
             Fault fault = refused(ErrorCode.INVALID_TIMESTAMP, problem).fault();
             throw HadronException.of(
                     dueMs < 0 ? fault : fault.withAdvice(RecordTime.SHORTER_DELAY));
+        }
+        String doubt = dueMs == 0 ? null : RecordTime.problemOf(dueMs);
+        if (doubt != null && misdated.isDue(now)) {
+            tell(
+                    "a delayed record is due "
+                            + (dueMs < now ? "at once" : "very late")
+                            + ": "
+                            + doubt);
         }
         if (clock.hasSkipped(dueMs) && skipped.isDue(now)) {
             tell(
