@@ -28,14 +28,16 @@ final class RowTime {
     private final Column column;
     private final @Nullable ZoneId setting;
     private final String databaseZone;
+    private final ZoneId zoneOfTexts;
 
     /**
      * @param setting the zone of times without one; null = the zone of the database
      */
-    RowTime(Column column, @Nullable ZoneId setting, String databaseZone) {
+    RowTime(Column column, @Nullable ZoneId setting, DatabaseZone databaseZone) {
         this.column = column;
         this.setting = setting;
-        this.databaseZone = databaseZone;
+        this.databaseZone = databaseZone.name();
+        this.zoneOfTexts = setting == null ? databaseZone.id() : setting;
     }
 
     /** Returns the guess that the operator should check, or null. */
@@ -46,7 +48,7 @@ final class RowTime {
         return "Times without a zone in "
                 + column.name()
                 + " are read as "
-                + (column.kind() == Kind.TEXT ? zoneOfTexts().getId() : databaseZone)
+                + (column.kind() == Kind.TEXT ? zoneOfTexts.getId() : databaseZone)
                 + ". Set timeZone if the application writes them in another zone";
     }
 
@@ -105,16 +107,8 @@ final class RowTime {
         return iso.matches(".*T.*[Z+-].*")
                 ? OffsetDateTime.parse(iso).toInstant()
                 : LocalDateTime.parse(iso.contains("T") ? iso : iso + "T00:00")
-                        .atZone(zoneOfTexts())
+                        .atZone(zoneOfTexts)
                         .toInstant();
-    }
-
-    private ZoneId zoneOfTexts() {
-        try {
-            return setting == null ? ZoneId.of(databaseZone, ZoneId.SHORT_IDS) : setting;
-        } catch (DateTimeException unknownHere) {
-            return ZoneId.of("UTC");
-        }
     }
 
     private static Instant instant(BigDecimal seconds) {

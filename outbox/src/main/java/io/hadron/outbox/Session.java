@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -104,9 +105,13 @@ final class Session implements AutoCloseable {
         return true;
     }
 
-    /** Returns the name of the database's time zone. */
-    String zone() {
-        return zone;
+    DatabaseZone zone() throws SQLException {
+        String sql =
+                postgres
+                        ? "SELECT extract(timezone FROM now())::int"
+                        : "SELECT timestampdiff(SECOND, utc_timestamp(), now())";
+        int seconds = transaction(() -> Integer.valueOf(Objects.requireNonNull(ask(sql))));
+        return new DatabaseZone(zone, ZoneOffset.ofTotalSeconds(seconds));
     }
 
     /** Runs work in a transaction, and tells the operator if it takes long. */

@@ -7,6 +7,7 @@ import io.hadron.proto.batch.RecordHeader;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class OutboxRulesTest {
                 new RowTime(
                         new Column("at", Column.Kind.TEXT, 0, Set.of()),
                         ZoneId.of("Asia/Tokyo"),
-                        "UTC");
+                        new DatabaseZone("UTC", ZoneOffset.UTC));
         for (String text :
                 List.of(
                         "1769846400",
