@@ -98,7 +98,12 @@ final class Proof {
         if (!Arrays.equals(value, event.value())) {
             return "the value";
         }
-        List<RecordHeader> own = event.publishedHeaders(() -> "", "");
+        // Older connectors wrote no such header, and an upgrade may find their last batch.
+        boolean timed =
+                stored.stream().anyMatch(header -> header.key().equals(RowFormat.CREATED_HEADER));
+        List<RecordHeader> own =
+                (timed ? event : event.withoutHeader(RowFormat.CREATED_HEADER))
+                        .publishedHeaders(() -> "", "");
         String header = firstMissing(own, stored);
         return header == null ? firstMissing(stored, own) : header;
     }

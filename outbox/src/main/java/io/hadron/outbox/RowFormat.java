@@ -1,7 +1,9 @@
 package io.hadron.outbox;
 
+import io.hadron.client.Codec;
 import io.hadron.client.Event;
 import io.hadron.outbox.Column.Kind;
+import io.hadron.proto.ErrorCode;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +24,12 @@ final class RowFormat {
     /** Tells rows apart whose ids are equal, and whose primary keys are not. */
     static final String ROW_HEADER = "outbox-row";
 
+    /**
+     * The row's time where ce_time does not hold it. After ids began again, it may be the only
+     * difference between a new row and an old record.
+     */
+    static final String CREATED_HEADER = "outbox-created";
+
     private static final int MAX_STREAM_NAME = 1_000;
     private static final List<Part> ATTRIBUTES = List.of(Part.KEY, Part.TYPE, Part.SUBJECT);
 
@@ -34,7 +42,8 @@ final class RowFormat {
     private static final int BYTES = 7;
     private static final int DIGEST = 8;
     private static final int DOUBT = 9;
-    private static final int FIRST_KEY = 10;
+    private static final int TIME_TEXT = 10;
+    private static final int FIRST_KEY = 11;
 
     private final OutboxConfig config;
     private final Dialect dialect;
@@ -92,6 +101,7 @@ final class RowFormat {
         values.add(bytes);
         values.add(upTo(maxBytes, bytes, digest));
         values.add(data.doubt());
+        values.add(RowTime.text(dialect, columns.sql(Part.CREATED)));
         keys.forEach(key -> values.add(columns.sql(key)));
         // ORDER BY would take a name that PostgreSQL derives for an expression for that column.
         for (int i = 0; i < values.size(); i++) {
@@ -115,6 +125,9 @@ final class RowFormat {
         String stream = result.getString(STREAM);
         if (result.getBoolean(DOUBT)) {
             return new Row(version, id, stream, null, data.problem());
+        }
+        if (id.isEmpty()) {
+            return new Row(version, id, stream, null, ErrorCode.INVALID_ID + ": its id is empty");
         }
         if (version.digest() == null) {
             return new Row(version, id, stream, null, null);
@@ -163,40 +176,49 @@ final class RowFormat {
     }
 
     private Event event(ResultSet result) throws SQLException {
-        String type = result.getString(TYPE);
-        type = type == null || type.isEmpty() ? config.attributes().type() : type;
-        String subject = result.getString(SUBJECT);
-        boolean hasSubject = subject != null && !subject.isEmpty();
+        String own = attribute(result, TYPE, Part.TYPE);
+        String type = own == null ? config.attributes().type() : own;
+        String subject = attribute(result, SUBJECT, Part.SUBJECT);
         byte[] value = bytes(result, DATA, data.binary());
-        if (type == null) {
-            if (hasSubject) {
-                notices.once(
-                        "A row without a type becomes a plain record, which has no subject. Set"
-                                + " cloudEvents.type to keep the subject");
-            }
-            return Event.record(null, value);
-        }
         Event event =
-                Event.ofType(type, value == null ? new byte[0] : value)
-                        .source(config.attributes().source())
-                        .contentType(config.attributes().contentType());
-        event = subject != null && hasSubject ? event.subject(subject) : event;
-        Instant created = created(result.getString(TIME));
-        return created == null ? event : event.time(created);
+                type == null
+                        ? Event.record(null, value)
+                        : Event.ofType(type, value == null ? new byte[0] : value)
+                                .source(config.attributes().source())
+                                .contentType(config.attributes().contentType());
+        return timed(subject == null ? event : event.header("ce_subject", subject), result);
     }
 
-    private @Nullable Instant created(@Nullable String text) {
-        if (text == null || time == null) {
-            return null;
+    /** Returns null for an empty value. MariaDB's driver would replace bytes that are no UTF-8. */
+    private @Nullable String attribute(ResultSet result, int index, Part part) throws SQLException {
+        boolean binary = dialect == Dialect.MARIADB && columns.isKind(part, Kind.BINARY);
+        byte[] value = bytes(result, index, binary);
+        try {
+            return value == null || value.length == 0 ? null : Codec.text().decode(value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("its " + part.setting() + " is no UTF-8 text", e);
         }
-        Instant created = time.parse(text);
+    }
+
+    private Event timed(Event event, ResultSet result) throws SQLException {
+        String written = result.getString(TIME_TEXT);
+        if (written == null || time == null) {
+            return event;
+        }
+        String text = result.getString(TIME);
+        Instant created = text == null ? null : time.parse(text);
         if (created == null) {
             notices.once(
                     "A value of "
                             + columns.get(Part.CREATED).name()
-                            + " (columns.created) is no time. Such rows are published without one");
+                            + " (columns.created) cannot be read as a time. Such values are"
+                            + " published in the header "
+                            + CREATED_HEADER);
+            return event.header(CREATED_HEADER, written);
         }
-        return created;
+        return event.type() == null
+                ? event.header(CREATED_HEADER, created.toString())
+                : event.time(created);
     }
 
     private static byte @Nullable [] bytes(ResultSet result, int index, boolean binary)

@@ -55,9 +55,14 @@ final class RowTime {
     /** Turns a value of the column into the text that {@link #parse} takes. */
     String sql(Dialect dialect, String value) {
         if (!column.isTime()) {
-            return "left(" + dialect.text(value) + ", " + MAX_TEXT + ")";
+            return text(dialect, value);
         }
         return isShifted() ? dialect.wallSeconds(value) : dialect.epochSeconds(value);
+    }
+
+    /** Returns the expression for a value as the database prints it. */
+    static String text(Dialect dialect, String value) {
+        return "left(" + dialect.text(value) + ", " + MAX_TEXT + ")";
     }
 
     private boolean isShifted() {

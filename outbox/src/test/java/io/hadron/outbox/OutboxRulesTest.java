@@ -24,6 +24,16 @@ class OutboxRulesTest {
     }
 
     @Test
+    void aRecordOfAnOlderConnectorNeedsNoTime() {
+        Event old = Event.record("key", "1").id(1);
+        Event today = old.header(RowFormat.CREATED_HEADER, "today");
+        assertThat(Proof.difference(today, old.key(), old.value(), old.headers())).isNull();
+        Event later = old.header(RowFormat.CREATED_HEADER, "later");
+        assertThat(Proof.difference(later, old.key(), old.value(), today.headers()))
+                .isEqualTo(RowFormat.CREATED_HEADER);
+    }
+
+    @Test
     void aLimitOfConnectionsIsNotPermanent() {
         assertThat(SqlFailure.of(new SQLException("", "42000", 1226))).isEqualTo(SqlFailure.LIMIT);
         assertThat(SqlFailure.of(new SQLException("", "42000", 1142)))
