@@ -53,12 +53,13 @@ final class Columns {
                     "its columns are " + names(all) + "; name the right ones under columns");
         }
         chooseOrder();
-        if (shape.rowSecurity()) {
+        if (shape.rowSecurity() != RowSecurity.ALL_ROWS) {
             notes.add(
                     "Row security is active on "
                             + config.table()
                             + ": rows that its policies hide from this user are neither published"
-                            + " nor counted. Give the user a policy FOR ALL USING (true)");
+                            + " nor counted. To publish all rows, exempt the user from restrictive policies, and run "
+                            + RowSecurity.advice(config));
         }
     }
 
@@ -85,6 +86,15 @@ final class Columns {
         String setting = "columns." + part.setting();
         if (misfit == null) {
             found.put(part, column);
+            if (hidesNewRows(part, column)) {
+                notes.add(
+                        "The column "
+                                + column.name()
+                                + " ("
+                                + setting
+                                + ") has a default. A row is published only if the application"
+                                + " sets the column to null. Drop the default");
+            }
         } else if (needed) {
             throw new OutboxException(
                     "the column " + column.name() + " cannot be " + setting + ": " + misfit,
@@ -100,6 +110,12 @@ final class Columns {
                             + ", or "
                             + NONE);
         }
+    }
+
+    private static boolean hidesNewRows(Part part, Column column) {
+        return (part == Part.PUBLISHED || part == Part.ERROR)
+                && column.is(Trait.DEFAULT)
+                && column.kind() != Kind.BOOLEAN;
     }
 
     /** Returns why a column cannot have a role, or null if it can. */

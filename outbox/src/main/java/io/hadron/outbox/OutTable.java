@@ -72,6 +72,7 @@ final class OutTable {
 
     /** Tries the statements before the first row is published. */
     void checkPrivileges() throws SQLException {
+        shape.checkUsable(config);
         session.transaction(() -> {
             session.execute(finishing() + " WHERE 1 = 0");
             if (columns.has(Part.ERROR)) {

@@ -10,14 +10,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The table as the database's catalog describes it. A migration makes it unequal.
  *
  * @param id the table's number in PostgreSQL, which changes when it is created anew
- * @param rowSecurity whether policies decide which rows the user sees
+ * @param cascades whether deleting a row also deletes rows of this table that refer to it
  */
-record TableShape(long id, boolean rowSecurity, List<Column> columns) {
+record TableShape(long id, RowSecurity rowSecurity, boolean cascades, List<Column> columns) {
     /** The columns from the sixth on are the traits, in their order. */
     private static final String POSTGRES =
             """
@@ -35,6 +36,12 @@ record TableShape(long id, boolean rowSecurity, List<Column> columns) {
             WHERE attnum > 0 AND NOT attisdropped AND attrelid =
             """;
 
+    /** MariaDB's information_schema hides foreign keys from users with privileges on one table. */
+    private static final Pattern CASCADE_TO_ITSELF =
+            Pattern.compile(
+                    "^CREATE TABLE (.+) \\(\n(?s:.*) REFERENCES \\1 \\(.*\\) ON DELETE CASCADE");
+
+    private static final int MYSQL_COMMAND_DENIED = 1142;
     private static final int TINY_BYTES = 255;
     private static final int MAX_BYTES_OF_A_CHARACTER = 4;
 
@@ -42,20 +49,67 @@ record TableShape(long id, boolean rowSecurity, List<Column> columns) {
         columns = List.copyOf(columns);
     }
 
+    /** Throws an {@link OutboxException} if a connector would lose rows, or never finish one. */
+    void checkUsable(OutboxConfig config) {
+        if (rowSecurity == RowSecurity.NO_ROWS) {
+            throw new OutboxException(
+                    "row security lets this user read and "
+                            + (config.marks() ? "mark" : "delete")
+                            + " no row of "
+                            + config.table(),
+                    RowSecurity.advice(config));
+        }
+        if (cascades) {
+            throw new OutboxException(
+                    "a foreign key of "
+                            + config.table()
+                            + " to itself has ON DELETE CASCADE, which would delete unpublished rows",
+                    "drop the foreign key, or set after: mark");
+        }
+    }
+
     /** Call it in a transaction. */
     static TableShape read(Session session, OutboxConfig config) throws SQLException {
         Dialect dialect = config.database().dialect();
+        boolean cascades = !config.marks() && cascades(session, config);
         try (Statement query = session.statement();
                 ResultSet rows =
                         query.executeQuery(
                                 dialect == Dialect.POSTGRES
                                         ? POSTGRES + session.relation() + " ORDER BY attnum"
                                         : "SHOW COLUMNS FROM " + config.table().sql(dialect))) {
-            return dialect == Dialect.POSTGRES ? ofPostgres(rows) : ofMariaDb(rows);
+            return dialect == Dialect.POSTGRES
+                    ? ofPostgres(rows, cascades, () -> RowSecurity.read(session, config))
+                    : ofMariaDb(rows, cascades);
         }
     }
 
-    private static TableShape ofPostgres(ResultSet rows) throws SQLException {
+    private static boolean cascades(Session session, OutboxConfig config) throws SQLException {
+        if (config.database().dialect() == Dialect.POSTGRES) {
+            return session.isTrue(
+                    "EXISTS (SELECT FROM pg_constraint WHERE confdeltype = 'c'"
+                            + " AND confrelid = conrelid AND conrelid = "
+                            + session.relation()
+                            + ")");
+        }
+        try (Statement query = session.statement();
+                ResultSet table =
+                        query.executeQuery(
+                                "SHOW CREATE TABLE " + config.table().sql(Dialect.MARIADB))) {
+            return table.next() && CASCADE_TO_ITSELF.matcher(table.getString(2)).find();
+        } catch (SQLException e) {
+            // The DELETE privilege suffices for a table. A view needs more, and has no foreign
+            // keys.
+            if (e.getErrorCode() == MYSQL_COMMAND_DENIED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static TableShape ofPostgres(
+            ResultSet rows, boolean cascades, Session.Work<RowSecurity> policies)
+            throws SQLException {
         long id = 0;
         boolean rowSecurity = false;
         List<Column> columns = new ArrayList<>();
@@ -82,10 +136,11 @@ record TableShape(long id, boolean rowSecurity, List<Column> columns) {
                     };
             columns.add(new Column(rows.getString(3), kind, Math.max(0, rows.getInt(5)), traits));
         }
-        return new TableShape(id, rowSecurity, columns);
+        return new TableShape(
+                id, rowSecurity ? policies.run() : RowSecurity.ALL_ROWS, cascades, columns);
     }
 
-    private static TableShape ofMariaDb(ResultSet rows) throws SQLException {
+    private static TableShape ofMariaDb(ResultSet rows, boolean cascades) throws SQLException {
         List<Column> columns = new ArrayList<>();
         while (rows.next()) {
             Set<Trait> traits = EnumSet.noneOf(Trait.class);
@@ -106,7 +161,7 @@ record TableShape(long id, boolean rowSecurity, List<Column> columns) {
             String type = rows.getString("Type").toLowerCase(Locale.ROOT);
             columns.add(new Column(rows.getString("Field"), kindOf(type), lengthOf(type), traits));
         }
-        return new TableShape(0, false, columns);
+        return new TableShape(0, RowSecurity.ALL_ROWS, cascades, columns);
     }
 
     private static Kind kindOf(String type) {
