@@ -163,6 +163,30 @@ final class Columns {
         }
     }
 
+    /**
+     * Throws an {@link OutboxException} if a role has lost its column, and a new column may hold
+     * its values. Rows would be published without them, and then deleted.
+     *
+     * @param first the columns at the start: a migration may add the new column long before
+     * @param last the columns of the last session
+     */
+    void checkRenamed(Columns first, Columns last) {
+        List<Column> added =
+                unused().stream().filter(column -> first.find(column.name()).isEmpty()).toList();
+        for (Part part : List.of(Part.KEY, Part.TYPE, Part.SUBJECT, Part.STREAM, Part.CREATED)) {
+            if (last.has(part) && !has(part) && !added.isEmpty()) {
+                throw new OutboxException(
+                        "the column "
+                                + last.get(part).name()
+                                + " of "
+                                + config.table()
+                                + " is gone, and may now be "
+                                + names(added),
+                        "set columns." + part.setting() + " to its new name, or to " + NONE);
+            }
+        }
+    }
+
     /** Returns the doubts about the table that the operator should know. */
     List<String> notes() {
         return notes;

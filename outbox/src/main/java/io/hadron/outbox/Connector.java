@@ -41,6 +41,8 @@ public final class Connector {
     private volatile boolean stopping;
     private volatile boolean publishing;
     private boolean hasWorked;
+    private @Nullable Columns firstColumns;
+    private @Nullable Columns lastColumns;
     private @Nullable Long refusedSinceNanos;
     private String lastTrouble = "";
     private long lastTroubleNanos;
@@ -126,6 +128,7 @@ public final class Connector {
 
     private void work(Session session) throws SQLException, InterruptedException {
         OutTable table = new OutTable(session, config, notices);
+        checkColumns(table.columns());
         checkStream(table);
         boolean shared = session.isShared();
         session.tune(shared);
@@ -147,6 +150,15 @@ public final class Connector {
         } finally {
             metrics.working(false);
         }
+    }
+
+    private void checkColumns(Columns now) {
+        if (firstColumns == null || lastColumns == null) {
+            firstColumns = now;
+        } else {
+            now.checkRenamed(firstColumns, lastColumns);
+        }
+        lastColumns = now;
     }
 
     private void checkStream(OutTable table) {
