@@ -68,7 +68,7 @@ final class Relay {
         Round round = new Round(targets, config.stream());
         round.refuse(stuck(rows));
         List<Row> others = rows.stream().filter(row -> !round.refused().containsKey(row)).toList();
-        await(round.send(others, window), session);
+        await(round.send(others, window), table, session);
         round.sort(client);
         targets.verify();
         Map<Row, String> held = table.finish(round.confirmed());
@@ -110,7 +110,7 @@ final class Relay {
         return stuck;
     }
 
-    private static void await(CompletableFuture<Void> sent, Session session)
+    private void await(CompletableFuture<Void> sent, OutTable table, Session session)
             throws SQLException, InterruptedException {
         while (true) {
             try {
@@ -118,6 +118,7 @@ final class Relay {
                 return;
             } catch (TimeoutException e) {
                 session.keepAlive();
+                metrics.serve(table);
             } catch (ExecutionException e) {
                 return; // each row has its own result
             }
