@@ -4,105 +4,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.cli.CliRun;
+import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
-import java.io.IOException;
+import io.hadron.client.StartAt;
+import io.hadron.client.Transaction;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The connector with tables as applications have them in PostgreSQL, and with their changes. */
 @Tag("slow")
 @Timeout(240)
-class OutboxTablesTest {
-    private static final Duration SOON = Duration.ofSeconds(90);
-    private static final TestNode NODE = TestNode.shared();
-    private static TestDatabase database;
-
-    private final String namespace = NODE.namespace();
-    private final String table = namespace.replace('-', '_');
-    private final String stream = namespace + "/events";
-    private CliProcess connector;
-
-    @TempDir private Path folder;
-
-    @BeforeEach
-    void startDatabase() throws Exception {
-        if (database == null) {
-            database = TestDatabase.start("postgres");
-        }
-    }
-
-    @AfterEach
-    void stopConnector() {
-        if (connector != null) {
-            connector.close();
-        }
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        if (database != null) {
-            database.close();
-            database = null;
-        }
-    }
-
-    @Test
-    void idsThatBeganAgainStayUntilTheyAreMovedAsTheGuideSays() throws Exception {
-        usualTable();
-        sql("INSERT INTO outbox (data) VALUES ('old'), ('same')");
-        connect(database.url(), "batch: 1");
-        awaitValues("old", "same");
-        try (HadronClient client = HadronClient.connect(NODE.url())) {
-            // Offset 0 holds the start of the term.
-            assertThat(client.admin().trim(stream, 0, 2)).isEqualTo(2);
-        }
-        sql(
-                "TRUNCATE outbox RESTART IDENTITY;"
-                        + " INSERT INTO outbox (key, data) VALUES (null, 'new'), ('other', 'same')");
-        awaitRows("error LIKE 'DUPLICATE_ID%'", 2);
-
-        String guide = Files.readString(Path.of("../docs/guide/out-tables.md"));
-        int begin = guide.indexOf("UPDATE outbox SET id");
-        sql(guide.substring(begin, guide.indexOf("```", begin)));
-        sql("INSERT INTO outbox (data) VALUES ('next')");
-        awaitValues("same", "new", "same", "next");
-        awaitRows("true", 0);
+class OutboxTablesTest extends OutboxFixture {
+    OutboxTablesTest() {
+        super("postgres");
     }
 
     @Test
     void randomIdsFollowTheColumnOfTheOrder() throws Exception {
-        NODE.run("stream", "create", stream, "--out-table", "text");
+        createStream("text");
         sql("CREATE TABLE outbox (id uuid PRIMARY KEY, place int UNIQUE, data text)");
         sql("INSERT INTO outbox SELECT gen_random_uuid(), n, n FROM generate_series(30, 1, -1) n");
-        connect(database.url(), "batch: 7\ncolumns: {order: place}");
+        connect("batch: 7\ncolumns: {order: place}");
         awaitValues(IntStream.rangeClosed(1, 30).mapToObj(String::valueOf).toArray(String[]::new));
     }
 
     @Test
     void aLargeObjectIsPublishedAndARowWithoutItsObjectStays() throws Exception {
-        NODE.run("stream", "create", stream, "--out-table", "integer");
+        createStream("integer");
         sql("CREATE TABLE outbox (id bigint PRIMARY KEY, data oid, error text)");
         sql("INSERT INTO outbox VALUES (1, 4000000000), (2, lo_from_bytea(0, 'content'))");
-        connect(database.url(), "");
-        awaitValues("content");
+        connect("");
         awaitRows("true", 1);
+        assertThat(values()).containsExactly("content");
         awaitRows("id = 1 AND error IS NOT NULL", 1);
     }
 
@@ -110,7 +53,7 @@ class OutboxTablesTest {
     void aMigrationAndOddRowsStopNothing() throws Exception {
         usualTable();
         sql("INSERT INTO outbox (data) VALUES ('1')");
-        connect(database.url(), "");
+        connect("");
         awaitValues("1");
         sql("ALTER TABLE outbox ALTER data TYPE jsonb USING data::jsonb");
         sql("INSERT INTO outbox (type, data, created_at) VALUES ('t', '2', '-infinity')");
@@ -126,13 +69,20 @@ class OutboxTablesTest {
         usualTable();
         sql("INSERT INTO outbox (data) SELECT repeat('x', 4000000) FROM generate_series(1, 40)");
         sql("INSERT INTO outbox (data) VALUES ('small')");
-        connector =
+        try (CliProcess small =
                 CliProcess.inScript(
                         "JDK_JAVA_OPTIONS=-Xmx128m exec \"$@\"",
                         NODE.url(),
-                        command(database.url(), ""));
-        awaitValues("small");
-        awaitRows("error LIKE 'RECORD_TOO_LARGE%'", 40);
+                        "outbox",
+                        "run",
+                        "--config",
+                        file(usual()))) {
+            awaitRows("error IS NULL", 0);
+            small.interrupt();
+            assertThat(small.exitCode()).isZero();
+        }
+        assertThat(values()).containsExactly("small");
+        assertThat(count("error LIKE 'RECORD_TOO_LARGE%'")).isEqualTo(40);
     }
 
     @Test
@@ -141,10 +91,115 @@ class OutboxTablesTest {
         sql("INSERT INTO outbox (data) VALUES ('kept')");
         sql("ALTER TABLE outbox ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
         sql("CREATE POLICY reading ON outbox FOR SELECT USING (true)");
-        connect(database.url(), "");
-        assertThat(connector.exitCode()).isOne();
-        assertThat(connector.messages()).containsIgnoringCase("security");
+        sql("CREATE POLICY deleting ON outbox FOR DELETE USING (data <> 'kept')");
+        CliRun run = NODE.run("outbox", "run", "--config", file(usual()));
+        assertThat(run.code()).isOne();
+        assertThat(run.err()).contains("Row security is active", "neither deletes nor marks row 1");
         assertThat(count("true")).isOne();
+    }
+
+    @Test
+    void rowSecurityWithoutAPolicyIsRefusedUntilTheAdviceIsFollowed() throws Exception {
+        usualTable();
+        sql("INSERT INTO outbox (data) VALUES ('hidden')");
+        sql("ALTER TABLE outbox ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
+        sql("CREATE POLICY of_another ON outbox TO admin USING (true)");
+        connect("");
+        String advice = connector.awaitMessage("Ended: row security").split("; ")[1];
+        sql(advice.replaceFirst("<.*>", user));
+        connect("");
+        awaitValues("hidden");
+        assertThat(connector.messages()).doesNotContain("security");
+
+        sql("DROP POLICY hadron ON outbox");
+        connector.awaitMessage("row security lets this user read and delete no row");
+    }
+
+    @Test
+    void aMarkWithADefaultIsReported() throws Exception {
+        usualTable();
+        sql("ALTER TABLE outbox ALTER published_at SET DEFAULT now()");
+        connect("after: mark");
+        connector.awaitMessage("published_at (columns.published) has a default");
+    }
+
+    @Test
+    void anEmptyIdAndOddNamesOfStreamsStopNothing() throws Exception {
+        createStream("text");
+        sql("CREATE TABLE outbox (id text PRIMARY KEY, data text, stream text, error text)");
+        sql(
+                "INSERT INTO outbox VALUES ('', '', null), ('a', '', '/'), ('b', '', 'a/b/c'),"
+                        + " ('c', '', ' '), ('d', '', repeat('x', 5000)), ('e', 'last', null)");
+        connect("cloudEvents: {type: paid}");
+        awaitRows("error IS NULL", 0);
+        assertThat(count("true")).isEqualTo(5);
+        assertThat(values()).containsExactly("last");
+    }
+
+    @Test
+    void aReplacedStreamIsCheckedLikeTheFirst() throws Exception {
+        usualTable();
+        sql("INSERT INTO outbox (data) VALUES ('first')");
+        connect("");
+        awaitValues("first");
+        deleteStream();
+        NODE.run("stream", "create", stream);
+        sql("INSERT INTO outbox (data) VALUES ('second')");
+        connector.awaitMessage("is no OutTable stream");
+        assertThat(values()).isEmpty();
+        deleteStream();
+        createStream("integer");
+        awaitValues("second");
+    }
+
+    @Test
+    void aBatchThatWaitsIsReportedAndOutlivesItsStream() throws Exception {
+        usualTable();
+        try (HadronClient client = NODE.client()) {
+            Transaction open = client.begin();
+            open.publish(stream, Event.record("key", "other").id(2));
+            eventually(() ->
+                    assertThat(
+                                    client.admin()
+                                            .offsets(stream, StartAt.first())
+                                            .getFirst()
+                                            .committedEnd())
+                            .isGreaterThan(1));
+            sql("INSERT INTO outbox (data) VALUES ('first'), ('held')");
+            user = "user_of_" + table;
+            database.createLimitedUser(user, table);
+            connect("metrics: {port: 0}");
+            connector.awaitMessage("is part of transaction");
+            eventually(() -> assertThat(connector.metrics()).contains("rows_waiting 2"));
+            deleteStream();
+            createStream("integer");
+            awaitRows("true", 0);
+            // The publisher may bring the held record to the new stream before the batch is
+            // repeated.
+            assertThat(values()).containsExactlyInAnyOrder("first", "held");
+        }
+    }
+
+    private void deleteStream() {
+        CliRun run = NODE.run("delete", "Stream/" + stream, "--allow-data-loss");
+        assertThat(run.code()).as(run.err()).isZero();
+    }
+
+    @Test
+    void aLargeRowIsPublishedAfterTheLimitWasRaised() throws Exception {
+        String document =
+                "kind: Stream\nmetadata: {namespace: "
+                        + namespace
+                        + ", name: events}\n"
+                        + "spec: {type: OutTable, dedupe: {ids: integer}, maxRecordSize: ";
+        usualTable();
+        NODE.apply(document + "1KiB}");
+        sql("INSERT INTO outbox (data) VALUES ('small'), (repeat('x', 2000))");
+        connect("");
+        awaitRows("error LIKE 'RECORD_TOO_LARGE%'", 1);
+        NODE.apply(document + "4KiB}");
+        sql("UPDATE outbox SET error = NULL");
+        awaitValues("small", "x".repeat(2000));
     }
 
     @Test
@@ -154,17 +209,17 @@ class OutboxTablesTest {
         await().atMost(SOON).ignoreExceptions().until(() -> !settings(pool).isEmpty());
         String before = settings(pool);
         sql("INSERT INTO outbox (data) VALUES ('pooled')");
-        connect(pool, "");
+        url = pool;
+        connect("");
         awaitValues("pooled");
-        awaitRows("true", 0);
         assertThat(settings(pool)).contains("synchronous_commit=on").isEqualTo(before);
     }
 
     @Test
     void aServerThatSaysNothingIsReported() throws Exception {
         try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            String url = "jdbc:postgresql://127.0.0.1:" + mute.getLocalPort() + "/shop";
-            CliRun status = NODE.run("outbox", "status", "--config", config(url, ""));
+            url = "jdbc:postgresql://127.0.0.1:" + mute.getLocalPort() + "/shop";
+            CliRun status = NODE.run("outbox", "status", "--config", file(usual()));
             assertThat(status.code()).isNotZero();
             assertThat(status.err()).containsPattern("(?i)time(d )?out");
         }
@@ -179,45 +234,5 @@ class OutboxTablesTest {
             result.next();
             return result.getString(1);
         }
-    }
-
-    private void usualTable() throws SQLException {
-        NODE.run("stream", "create", stream, "--out-table", "integer");
-        sql(CliRun.offline().run("outbox", "sql", "--dialect", "postgres").out());
-    }
-
-    /** Runs statements about the table "outbox" on the table of this test. */
-    private void sql(String statements) throws SQLException {
-        database.execute(statements.replace("outbox", table));
-    }
-
-    private String config(String url, String settings) throws IOException {
-        String login = "database: {url: '" + url + "', user: shop, password: secret}";
-        List<String> lines = List.of(login, "table: " + table, "stream: " + stream, settings);
-        return Files.write(folder.resolve("outbox.yaml"), lines).toString();
-    }
-
-    private String[] command(String url, String settings) throws IOException {
-        return new String[] {"outbox", "run", "--config", config(url, settings)};
-    }
-
-    private void connect(String url, String settings) throws IOException {
-        connector = new CliProcess(NODE.url(), command(url, settings));
-    }
-
-    private List<String> values() {
-        return NODE.run("peek", stream, "--count", "100", "--values").out().lines().toList();
-    }
-
-    private void awaitValues(String... expected) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(values()).containsExactly(expected));
-    }
-
-    private int count(String condition) throws SQLException {
-        return database.query("SELECT 1 FROM " + table + " WHERE " + condition).size();
-    }
-
-    private void awaitRows(String condition, int rows) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(count(condition)).isEqualTo(rows));
     }
 }

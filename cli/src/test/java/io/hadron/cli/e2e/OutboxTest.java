@@ -6,18 +6,15 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
 import io.hadron.cli.demo.DemoNode;
+import io.hadron.client.HadronClient;
+import io.hadron.client.StartAt;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,101 +26,52 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The connector as a process, between a real database and a real node. */
+/** The connector between a real database and a real node. */
 @Tag("e2e")
 @Tag("slow")
 @Timeout(240)
 @ParameterizedClass(name = "{0}")
 @ValueSource(strings = {"postgres", "mariadb", "mysql"})
-class OutboxTest {
-    private static final Duration SOON = Duration.ofSeconds(90);
+class OutboxTest extends OutboxFixture {
     private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 3);
-    private static final TestNode NODE = TestNode.shared();
-    private static TestDatabase database;
+    private static final String WAITING = "published_at IS NULL AND error IS NULL";
 
-    private final String dialect;
-    private final String namespace = NODE.namespace();
-    private final String table = namespace.replace('-', '_');
-    private final String stream = namespace + "/events";
-    private final String key;
+    @TempDir private static Path nodeFolder;
 
-    @TempDir private Path folder;
+    /** The node that is killed, for all databases. */
+    private static DemoNode node;
 
     OutboxTest(String dialect) {
-        this.dialect = dialect;
-        this.key = dialect.equals("postgres") ? "key" : "`key`";
+        super(dialect);
     }
 
-    @BeforeEach
-    void createTable() throws Exception {
-        if (database == null) {
-            database = TestDatabase.start(dialect);
+    @AfterAll
+    static void stopNode() throws Exception {
+        if (node != null) {
+            node.close();
+            node = null;
         }
-        database.execute(
-                CliRun.offline()
-                        .run("outbox", "sql", "--dialect", dialect, "--table", table)
-                        .out());
-        NODE.run("stream", "create", stream, "--out-table", "integer");
-    }
-
-    @AfterParameterizedClassInvocation
-    static void stopDatabase() throws Exception {
-        if (database != null) {
-            database.close();
-            database = null;
-        }
-    }
-
-    private String config(String settings) throws IOException {
-        return Files.writeString(
-                        Files.createTempFile(folder, "outbox", ".yaml"),
-                        "database: {url: '"
-                                + database.url()
-                                + "', user: shop, password: secret}\n"
-                                + settings)
-                .toString();
-    }
-
-    private String usual() {
-        return "table: " + table + "\nstream: " + stream + "\n";
     }
 
     private String insert(String values) {
-        return "INSERT INTO " + table + " (" + key + ", type, data, stream) VALUES " + values;
-    }
-
-    private void awaitWaiting(String config, int rows) {
-        await().atMost(SOON)
-                .until(() ->
-                        NODE.run("outbox", "status", "--config", config)
-                                        .json()
-                                        .path("waiting")
-                                        .asInt()
-                                == rows);
+        return inDialect("INSERT INTO outbox (`key`, type, data, stream) VALUES " + values);
     }
 
     @Test
     void aRowThatCommitsLateIsPublishedAndARefusedOneStopsNothing() throws Exception {
-        String config = config(usual() + "after: mark\nmetrics: {port: 0}");
+        usualTable();
         NODE.run("stream", "create", namespace + "/plain");
-        try (CliProcess connector =
-                        new CliProcess(NODE.url(), "outbox", "run", "--config", config);
-                Connection slow = database.connect();
+        connect("after: mark\nmetrics: {port: 0}");
+        try (Connection slow = database.connect();
                 Statement early = slow.createStatement()) {
-            URI metrics =
-                    URI.create(
-                            connector
-                                    .awaitMessage("Metrics at ")
-                                    .substring("Metrics at ".length()));
             slow.setAutoCommit(false);
             early.execute(insert("('a', null, 'late', null)"));
             database.execute(
@@ -131,9 +79,9 @@ class OutboxTest {
                             "('b', 'paid', 'Zürich', null), ('b', null, repeat('x', 2000000), null), ('b', null, 'lost', 'nowhere'), ('b', null, 'twice', '"
                                     + namespace
                                     + "/plain'), ('b', null, 'last', null)"));
-            awaitWaiting(config, 0);
+            awaitRows(WAITING, 0);
             slow.commit();
-            awaitWaiting(config, 0);
+            awaitRows(WAITING, 0);
             List<JsonNode> records = NODE.run("peek", stream).lines();
             assertThat(records)
                     .extracting(record -> record.path("value").asText())
@@ -150,24 +98,22 @@ class OutboxTest {
                     .matches("RECORD_TOO_LARGE.*\\|.*nowhere.*\\|.*is no OutTable.*");
             database.execute(
                     "UPDATE " + table + " SET data = 'other', published_at = NULL WHERE id = 1");
-            awaitWaiting(config, 0);
+            awaitRows(WAITING, 0);
             assertThat(database.query("SELECT error FROM " + table + " WHERE id = 1").getFirst())
                     .contains("another record has this id");
-            try (InputStream page = metrics.toURL().openStream()) {
-                assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
-                        .contains(
-                                "outbox_published_total 3",
-                                "rows_waiting 0",
-                                "rows_refused 4",
-                                "oldest_age_seconds 0");
-            }
-            connector.interrupt();
-            assertThat(connector.exitCode()).isZero();
+            assertThat(connector.metrics())
+                    .contains(
+                            "outbox_published_total 3",
+                            "rows_waiting 0",
+                            "rows_refused 4",
+                            "oldest_age_seconds 0");
         }
     }
 
     @Test
     void aTableOfTheUsersOwnWithTextIdsAndWithoutAColumnForErrors() throws Exception {
+        createStream("integer");
+        table = "own";
         database.execute(
                 "CREATE TABLE own (Uid varchar(40) PRIMARY KEY, payload "
                         + (database.isPostgres() ? "bytea" : "longblob")
@@ -175,18 +121,18 @@ class OutboxTest {
         database.execute("INSERT INTO own VALUES ('a', 'bad', 'nowhere'), ('b', 'good', 'texts')");
         NODE.run("stream", "create", namespace + "/texts", "--out-table", "text");
         String config =
-                config("table: own\nbatch: 1\ncolumns: {id: uid, data: payload, stream: topic}");
-        try (CliProcess _ =
-                new CliProcess(NODE.url(), "outbox", "run", "--config", config, "-n", namespace)) {
-            awaitWaiting(config, 1);
-        }
+                file("table: own\nbatch: 1\ncolumns: {id: uid, data: payload, stream: topic}");
+        connector = new RunningConnector(NODE.url(), namespace, config);
+        awaitRows("true", 1);
+        assertThat(NODE.run("outbox", "status", "--config", config).json().path("waiting").asInt())
+                .isOne();
         assertThat(NODE.run("peek", namespace + "/texts", "--values").out()).isEqualTo("good\n");
         assertThat(
                         NODE.run(
                                         "outbox",
                                         "run",
                                         "--config",
-                                        config(
+                                        file(
                                                 "table: own\nstream: "
                                                         + stream
                                                         + "\ncolumns: {id: uid, data: payload}"))
@@ -200,10 +146,10 @@ class OutboxTest {
                 "CREATE TABLE twins (tenant int, id bigint, data text, error text, published_at int NOT NULL DEFAULT 1, PRIMARY KEY (tenant, id))");
         database.execute(
                 "INSERT INTO twins (tenant, id, data) VALUES (1, 1, 'same'), (2, 1, 'same')");
-        String config = config("table: twins\nbatch: 1\nstream: " + stream);
-        try (CliProcess _ = new CliProcess(NODE.url(), "outbox", "run", "--config", config)) {
-            awaitWaiting(config, 0);
-        }
+        createStream("integer");
+        table = "twins";
+        connect("batch: 1");
+        awaitRows("error IS NULL", 0);
         assertThat(NODE.run("peek", stream, "--values").out()).isEqualTo("same\n");
         assertThat(database.query("SELECT error FROM twins"))
                 .singleElement()
@@ -213,6 +159,7 @@ class OutboxTest {
 
     @Test
     void wrongSettingsAreRefusedAtTheStart() throws Exception {
+        usualTable();
         NODE.run("stream", "create", namespace + "/plain");
         Map.of(
                         usual().replace("/events", "/plain"),
@@ -230,7 +177,7 @@ class OutboxTest {
 
     private void assertRefused(String settings, String message) {
         try {
-            CliRun run = NODE.run("outbox", "run", "--config", config(settings));
+            CliRun run = NODE.run("outbox", "run", "--config", file(settings));
             assertThat(run.err()).contains(message).doesNotContain("secret");
             assertThat(run.code()).isOne();
         } catch (IOException e) {
@@ -241,35 +188,45 @@ class OutboxTest {
     /** More kills: {@code -Dhadron.outbox.kills=N}. */
     @Test
     void killsOfConnectorDatabaseAndBrokerLeaveEachRowOnceInTheOrderOfItsKey() throws Exception {
+        usualTable();
         long seed = System.nanoTime();
         Random random = new Random(seed);
         database.execute("CREATE TABLE counters (name int PRIMARY KEY, total int)");
         database.execute(
                 "INSERT INTO counters VALUES (0, 0), (1, 0), (2, 0), (3, 0), (4, 0), (5, 0)");
-        String config = config("table: " + table + "\nstream: events\nbatch: 50");
+        String config = file("table: " + table + "\nstream: events\nbatch: 50");
         AtomicBoolean writing = new AtomicBoolean(true);
 
-        List<CliProcess> connectors = new ArrayList<>();
-        try (DemoNode node = DemoNode.start(folder.resolve("node"));
+        if (node == null) {
+            node = DemoNode.start(nodeFolder.resolve("node"));
+        }
+        CliRun.at(node.url())
+                .input("kind: Namespace\nmetadata: {name: " + namespace + "}")
+                .run("apply", "-f", "-");
+        CliRun.at(node.url()).run("stream", "create", stream, "--out-table", "integer");
+        try (HadronClient client = HadronClient.connect(node.url());
                 ExecutorService writers = Executors.newCachedThreadPool()) {
+            CliProcess working = null;
             try {
-                CliRun.at(node.url()).run("stream", "create", "events", "--out-table", "integer");
                 for (int i = 0; i < 2; i++) {
-                    connectors.add(new CliProcess(node.url(), "outbox", "run", "--config", config));
                     writers.execute(() -> write(writing));
                 }
                 for (int kill = 0; kill < KILLS; kill++) {
-                    long goal = end(node) + 20 + random.nextInt(200);
+                    if (kill % 3 == 0) {
+                        stopConnector();
+                        working =
+                                new CliProcess(
+                                        node.url(), "outbox", "run", "-c", config, "-n", namespace);
+                        working.awaitMessage("Publishing the rows");
+                        connector = new RunningConnector(node.url(), namespace, config);
+                        connector.awaitMessage("Standing by");
+                    }
+                    long goal = end(client) + 20 + random.nextInt(200);
                     await().atMost(SOON)
-                            .pollInterval(Duration.ofMillis(10))
-                            .until(() -> end(node) > goal);
+                            .pollInterval(Duration.ofMillis(50))
+                            .until(() -> end(client) > goal);
                     switch (kill % 3) {
-                        case 0 -> {
-                            connectors.removeFirst().close();
-                            connectors.add(
-                                    new CliProcess(
-                                            node.url(), "outbox", "run", "--config", config));
-                        }
+                        case 0 -> working.close();
                         case 1 -> {
                             database.kill();
                             database.restart();
@@ -283,10 +240,10 @@ class OutboxTest {
                 writing.set(false);
                 writers.shutdown();
                 assertThat(writers.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-                awaitWaiting(config, 0);
+                awaitRows(WAITING, 0);
                 Map<String, List<String>> found =
                         CliRun.at(node.url())
-                                .run("peek", "events", "--count", "10000000")
+                                .run("peek", stream, "--count", "10000000")
                                 .lines()
                                 .stream()
                                 .collect(
@@ -306,17 +263,15 @@ class OutboxTest {
                 }
             } finally {
                 writing.set(false);
-                connectors.forEach(CliProcess::close);
+                if (working != null) {
+                    working.close();
+                }
             }
         }
     }
 
-    private static long end(DemoNode node) {
-        return CliRun.at(node.url())
-                .run("describe", "Stream/default/events")
-                .json()
-                .at("/status/partitions/0/committedEnd")
-                .asLong();
+    private long end(HadronClient client) {
+        return client.admin().offsets(stream, StartAt.first()).getFirst().committedEnd();
     }
 
     /** Counts up, and writes each new total to the out table in the same transaction. */
@@ -329,13 +284,12 @@ class OutboxTest {
                     int name = ThreadLocalRandom.current().nextInt(6);
                     statement.execute("UPDATE counters SET total = total + 1 WHERE name = " + name);
                     statement.execute(
-                            "INSERT INTO "
-                                    + table
-                                    + " ("
-                                    + key
-                                    + ", data) SELECT name, total FROM counters WHERE name = "
-                                    + name);
+                            inDialect(
+                                    "INSERT INTO outbox (`key`, data) SELECT name, total FROM counters WHERE name = "
+                                            + name));
                     connection.commit();
+                    // Writers at full speed would slow down the restarts.
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
                 }
             } catch (SQLException away) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));

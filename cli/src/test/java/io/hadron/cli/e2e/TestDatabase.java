@@ -17,17 +17,21 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * A database server of the machine's packages, with its own data and port. Started by root, it runs
- * as the package's user.
+ * as the package's user. Its time zone is China's, whose short name CST is ambiguous. It never
+ * syncs: the tests kill only processes.
  */
-final class TestDatabase implements AutoCloseable {
+final class TestDatabase {
     private static final Path PGBOUNCER = Path.of("/usr/sbin/pgbouncer");
+    private static final Map<String, TestDatabase> STARTED = new HashMap<>();
 
     private final String dialect;
     private final Path programs;
@@ -35,6 +39,7 @@ final class TestDatabase implements AutoCloseable {
     private final int port = freePort();
     private Process server;
     private Process pooler;
+    private Connection kept;
 
     private TestDatabase(String dialect, Path programs) throws IOException {
         this.dialect = dialect;
@@ -50,10 +55,13 @@ final class TestDatabase implements AutoCloseable {
     }
 
     /**
-     * Starts a server with a database and a user "shop", who is no superuser. Skips the test if the
-     * server is not installed.
+     * Returns the server of this kind, which ends with this process. It has a database and a user
+     * "shop", who is no superuser. Skips the test if the server is not installed.
      */
-    static TestDatabase start(String dialect) throws Exception {
+    static synchronized TestDatabase shared(String dialect) throws Exception {
+        if (STARTED.containsKey(dialect)) {
+            return STARTED.get(dialect);
+        }
         Path programs = programsOf(dialect);
         assumeTrue(
                 programs != null,
@@ -61,7 +69,9 @@ final class TestDatabase implements AutoCloseable {
                         + dialect
                         + ": apt-get install postgresql mariadb-server; for MySQL, HADRON_TEST_MYSQL names the folder with mysqld");
         TestDatabase database = new TestDatabase(dialect, programs);
+        Runtime.getRuntime().addShutdownHook(new Thread(database::remove));
         database.install();
+        STARTED.put(dialect, database);
         return database;
     }
 
@@ -126,6 +136,7 @@ final class TestDatabase implements AutoCloseable {
                                         owner(),
                                         "--clear-groups")
                                 : List.of());
+        line.addAll(List.of("env", "TZ=Asia/Shanghai"));
         line.addAll(List.of(command));
         return new ProcessBuilder(line)
                 .directory(folder.toFile())
@@ -141,7 +152,11 @@ final class TestDatabase implements AutoCloseable {
                                 programs + "/mysqld",
                                 "--no-defaults",
                                 "--datadir=" + folder + "/data",
-                                "--innodb-redo-log-capacity=8M",
+                                "--innodb-redo-log-capacity=32M",
+                                "--innodb-buffer-pool-size=32M",
+                                "--innodb-flush-method=nosync",
+                                "--innodb-doublewrite=off",
+                                "--skip-log-bin",
                                 "--performance-schema=off"));
         line.addAll(List.of(options));
         return run(line.toArray(String[]::new));
@@ -169,6 +184,8 @@ final class TestDatabase implements AutoCloseable {
                                         "--datadir=" + folder + "/data",
                                         "--auth-root-authentication-method=normal",
                                         "--skip-test-db",
+                                        "--debug-no-sync",
+                                        "--innodb-flush-log-at-trx-commit=2",
                                         "--innodb-log-file-size=8M");
         assertThat(installing.waitFor()).as(Files.readString(folder.resolve("log"))).isZero();
         restart();
@@ -184,6 +201,25 @@ final class TestDatabase implements AutoCloseable {
                                     "CREATE USER shop@'127.0.0.1' IDENTIFIED BY 'secret'",
                                     "GRANT ALL ON shop.* TO shop@'127.0.0.1'")) {
                 statement.execute(sql);
+            }
+        }
+    }
+
+    /** Creates a user who may open one connection, and has the least privileges on a table. */
+    void createLimitedUser(String user, String table) throws SQLException {
+        String grant = "GRANT SELECT, UPDATE, DELETE ON ";
+        try (Connection admin = admin();
+                Statement statement = admin.createStatement()) {
+            if (isPostgres()) {
+                statement.execute("CREATE USER " + user + " CONNECTION LIMIT 1");
+                execute(grant + table + " TO " + user);
+            } else {
+                String account = user + "@'127.0.0.1'";
+                statement.execute(
+                        "CREATE USER "
+                                + account
+                                + " IDENTIFIED BY 'secret' WITH MAX_USER_CONNECTIONS 1");
+                statement.execute(grant + "shop." + table + " TO " + account);
             }
         }
     }
@@ -214,7 +250,8 @@ final class TestDatabase implements AutoCloseable {
                                         "-k",
                                         "",
                                         "-c",
-                                        "dynamic_shared_memory_type=mmap")
+                                        "dynamic_shared_memory_type=mmap",
+                                        "-F")
                                 : run(
                                         programs + "/mariadbd",
                                         "--no-defaults",
@@ -223,6 +260,8 @@ final class TestDatabase implements AutoCloseable {
                                         "--bind-address=127.0.0.1",
                                         "--socket=" + folder + "/socket",
                                         "--skip-name-resolve",
+                                        "--debug-no-sync",
+                                        "--innodb-flush-log-at-trx-commit=2",
                                         "--innodb-log-file-size=8M");
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
@@ -276,21 +315,30 @@ final class TestDatabase implements AutoCloseable {
     }
 
     Connection connect() throws SQLException {
-        return DriverManager.getConnection(
-                url() + (dialect.equals("mysql") ? "?sslMode=trust" : ""), "shop", "secret");
+        return connect("shop");
     }
 
-    void execute(String sql) throws SQLException {
-        try (Connection connection = connect();
-                Statement statement = connection.createStatement()) {
+    Connection connect(String user) throws SQLException {
+        String options = isPostgres() ? "" : "?allowMultiQueries=true&allowPublicKeyRetrieval=true";
+        return DriverManager.getConnection(url() + options, user, "secret");
+    }
+
+    private Statement statement() throws SQLException {
+        if (kept == null || !kept.isValid(0)) {
+            kept = connect();
+        }
+        return kept.createStatement();
+    }
+
+    synchronized void execute(String sql) throws SQLException {
+        try (Statement statement = statement()) {
             statement.execute(sql);
         }
     }
 
-    List<String> query(String sql) throws SQLException {
+    synchronized List<String> query(String sql) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (Connection connection = connect();
-                Statement statement = connection.createStatement();
+        try (Statement statement = statement();
                 ResultSet result = statement.executeQuery(sql)) {
             while (result.next()) {
                 values.add(result.getString(1));
@@ -299,21 +347,26 @@ final class TestDatabase implements AutoCloseable {
         return values;
     }
 
-    @Override
-    public void close() throws IOException, InterruptedException {
-        if (pooler != null) {
-            pooler.destroyForcibly().waitFor();
-        }
-        List<ProcessHandle> children = server.descendants().toList();
-        server.destroy();
-        if (!server.waitFor(20, TimeUnit.SECONDS)) {
-            server.destroyForcibly().waitFor();
-            children.forEach(ProcessHandle::destroyForcibly);
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+    private void remove() {
+        try {
+            if (pooler != null) {
+                pooler.destroyForcibly().waitFor();
             }
+            if (server != null) {
+                // SIGQUIT lets PostgreSQL end its processes and free its shared memory.
+                if (isPostgres() && server.isAlive()) {
+                    run(programs + "/pg_ctl", "kill", "QUIT", "" + server.pid()).waitFor();
+                    server.waitFor(10, TimeUnit.SECONDS);
+                }
+                server.destroyForcibly().waitFor();
+            }
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException("cannot remove " + folder, e);
         }
     }
 }
