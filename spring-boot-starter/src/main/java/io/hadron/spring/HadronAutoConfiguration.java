@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -56,8 +56,14 @@ public class HadronAutoConfiguration {
     }
 
     @Bean
-    Listeners hadronListeners(ApplicationContext context, HadronClient client) {
-        return new Listeners(context, client);
+    static ListenerBeans hadronListenerBeans(ConfigurableApplicationContext context) {
+        return new ListenerBeans(context);
+    }
+
+    @Bean
+    Listeners hadronListeners(
+            ConfigurableApplicationContext context, HadronClient client, ListenerBeans beans) {
+        return new Listeners(context, client, beans);
     }
 
     @Bean

@@ -40,4 +40,7 @@ public @interface HadronListener {
 
     /** The number of concurrent calls; 0 = the client's default. */
     int parallelism() default 0;
+
+    /** The name of the bean that reads JSON; empty = the application's mapper. */
+    String mapper() default "";
 }

@@ -8,18 +8,27 @@ import io.hadron.client.Outcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
 
 /** Calls one listener method. */
 final class ListenerMethod implements Handler {
+    private static final String HEADER = "org.springframework.messaging.handler.annotation.Header";
+
     private final Object bean;
     private final Method method;
     private final List<Function<Delivery, Object>> arguments = new ArrayList<>();
@@ -31,9 +40,10 @@ final class ListenerMethod implements Handler {
             throw new IllegalStateException(
                     "a @HadronListener must return void or Outcome: " + declared);
         }
+        Class<?> target = AopProxyUtils.ultimateTargetClass(bean);
         if (AnnotatedElementUtils.hasAnnotation(declared, Async.class)
-                || AnnotatedElementUtils.hasAnnotation(
-                        AopUtils.getTargetClass(bean), Async.class)) {
+                || AnnotatedElementUtils.hasAnnotation(target, Async.class)
+                || hasAsyncAdvice(bean, declared, target)) {
             throw new IllegalStateException(
                     "a @HadronListener must not be @Async, which would ack before the work is done: "
                             + declared
@@ -55,7 +65,16 @@ final class ListenerMethod implements Handler {
         this.bean = bean;
         this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
-        for (Type parameter : declared.getGenericParameterTypes()) {
+        for (Parameter each : declared.getParameters()) {
+            Type parameter = GenericTypeResolver.resolveType(each.getParameterizedType(), target);
+            if (isNoValue(each)) {
+                throw new IllegalStateException(
+                        "a @HadronListener takes only the value and the Delivery, which has the"
+                                + " headers and transactions. Remove the parameter "
+                                + each
+                                + " of "
+                                + declared);
+            }
             if (!(parameter instanceof Class<?> type)) {
                 throw new IllegalStateException(
                         "a @HadronListener cannot take the generic type "
@@ -65,6 +84,30 @@ final class ListenerMethod implements Handler {
             }
             arguments.add(argument(type, json));
         }
+    }
+
+    /** Spring also detaches methods with EJB's annotation, or with one of the application. */
+    private static boolean hasAsyncAdvice(Object bean, Method method, Class<?> target) {
+        return bean instanceof Advised proxy
+                && Arrays.stream(proxy.getAdvisors())
+                        .anyMatch(each ->
+                                each.getAdvice() instanceof AsyncExecutionInterceptor
+                                        && each instanceof PointcutAdvisor advisor
+                                        && advisor.getPointcut()
+                                                .getMethodMatcher()
+                                                .matches(method, target));
+    }
+
+    /** Listeners of other brokers take such parameters. Here they would be read from the value. */
+    private static boolean isNoValue(Parameter parameter) {
+        Class<?> type = parameter.getType();
+        boolean ofClient =
+                type.getPackageName().equals(Delivery.class.getPackageName())
+                        && !type.isRecord()
+                        && !type.isEnum();
+        return (ofClient && type != Delivery.class && type != Message.class)
+                || Arrays.stream(parameter.getAnnotations())
+                        .anyMatch(each -> each.annotationType().getName().startsWith(HEADER));
     }
 
     private static boolean isHiddenFrom(Class<?> proxy, Method method) {

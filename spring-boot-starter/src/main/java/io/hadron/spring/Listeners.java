@@ -1,6 +1,5 @@
 package io.hadron.spring;
 
-import io.hadron.client.Codec;
 import io.hadron.client.GroupOptions;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -8,122 +7,82 @@ import io.hadron.client.Handler;
 import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
-import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.aop.support.AopUtils;
-import org.springframework.context.ApplicationContext;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.util.ClassUtils;
 
 /** Subscribes the listener methods of all singleton beans while the application runs. */
 final class Listeners implements SmartLifecycle {
-    private static final List<String> MAPPERS =
-            List.of(
-                    "tools.jackson.databind.json.JsonMapper",
-                    "com.fasterxml.jackson.databind.ObjectMapper");
+    private static final Log LOG = LogFactory.getLog(Listeners.class);
 
-    private final ApplicationContext context;
+    private final ConfigurableApplicationContext context;
     private final HadronClient client;
+    private final ListenerBeans beans;
+    private final Mappers mappers;
+    private final Map<String, Method> firstOfGroup = new ConcurrentHashMap<>();
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ThreadLocal<Boolean> inListener = ThreadLocal.withInitial(() -> false);
     private volatile boolean running;
 
-    Listeners(ApplicationContext context, HadronClient client) {
+    Listeners(ConfigurableApplicationContext context, HadronClient client, ListenerBeans beans) {
         this.context = context;
         this.client = client;
+        this.beans = beans;
+        this.mappers = new Mappers(context);
     }
 
     @Override
     public void start() {
         running = true;
         failures.clear();
-        refuseOtherScopes();
-        for (String name : context.getBeanNamesForType(Object.class, false, false)) {
-            Class<?> type = context.getType(name, false);
-            // An interface proxy hides the annotations of its target.
-            if (type != null && (Proxy.isProxyClass(type) || !annotated(type).isEmpty())) {
-                Object bean = context.getBean(name);
-                annotated(AopUtils.getTargetClass(bean))
-                        .forEach((method, listener) ->
-                                subscribe(listener, new ListenerMethod(bean, method, this::json)));
-            }
-        }
+        // All are checked first, so that an application with an unfit listener takes no message.
+        List<Runnable> starts = new ArrayList<>();
+        beans.findAll((bean, type) -> starts.addAll(prepare(bean, type)));
+        starts.forEach(Runnable::run);
+        beans.follow((bean, type) -> prepare(bean, type).forEach(Runnable::run));
     }
 
-    private void refuseOtherScopes() {
-        Set<String> singletons = Set.of(context.getBeanNamesForType(Object.class, false, false));
-        for (String name : context.getBeanNamesForType(Object.class, true, false)) {
-            // The proxy of a scoped bean is a singleton, and listens for its target.
-            if (singletons.contains(name) || ScopedProxyUtils.isScopedTarget(name)) {
-                continue;
-            }
-            Class<?> type = context.getType(name, false);
-            if (type != null && !annotated(type).isEmpty()) {
-                throw new IllegalStateException(
-                        "the bean "
-                                + name
-                                + " has a @HadronListener but is not a singleton. Remove its"
-                                + " scope, or move the method to a singleton.");
-            }
-        }
+    /** Checks the listeners of a bean, and returns the steps that subscribe them. */
+    private List<Runnable> prepare(Object bean, Class<?> type) {
+        List<Runnable> starts = new ArrayList<>();
+        beans.listenersOf(type)
+                .forEach((method, listener) -> {
+                    Handler handler =
+                            new ListenerMethod(
+                                    bean,
+                                    method,
+                                    value -> mappers.codec(value, resolved(listener.mapper())));
+                    String group = resolved(listener.group());
+                    SubscriptionBuilder builder = builder(listener, group);
+                    Method first =
+                            firstOfGroup.putIfAbsent(
+                                    resolved(listener.stream()) + " " + group, method);
+                    if (first != null && !first.equals(method)) {
+                        LOG.warn(
+                                "Each message of the group "
+                                        + group
+                                        + " goes to only one of "
+                                        + first
+                                        + " and "
+                                        + method
+                                        + ". Give each @HadronListener its own group if both need all messages.");
+                    }
+                    starts.add(() -> subscribe(builder, group, handler));
+                });
+        return starts;
     }
 
-    private static Map<Method, HadronListener> annotated(Class<?> type) {
-        // The framework's own beans may refer to optional classes that are missing.
-        if (type.getName().startsWith("org.springframework.")) {
-            return Map.of();
-        }
-        return MethodIntrospector.selectMethods(
-                type,
-                (MethodIntrospector.MetadataLookup<HadronListener>)
-                        method ->
-                                AnnotatedElementUtils.findMergedAnnotation(
-                                        method, HadronListener.class));
-    }
-
-    private Codec<?> json(Class<?> type) {
-        ClassLoader loader = context.getClassLoader();
-        for (String name : MAPPERS) {
-            Object mapper =
-                    ClassUtils.isPresent(name, loader)
-                            ? mapper(ClassUtils.resolveClassName(name, loader))
-                            : null;
-            if (mapper != null) {
-                return Codec.json(type, mapper);
-            }
-        }
-        return Codec.json(type);
-    }
-
-    private @Nullable Object mapper(Class<?> type) {
-        Object unique = context.getBeanProvider(type).getIfUnique();
-        List<String> names = List.of(context.getBeanNamesForType(type));
-        if (unique != null || names.isEmpty()) {
-            return unique;
-        }
-        for (String usual : List.of("objectMapper", "jsonMapper")) {
-            if (names.contains(usual)) {
-                return context.getBean(usual);
-            }
-        }
-        throw new IllegalStateException(
-                "a @HadronListener cannot choose among the JSON mappers "
-                        + names
-                        + ". Mark one as @Primary.");
-    }
-
-    private void subscribe(HadronListener listener, Handler handler) {
-        String group = resolved(listener.group());
+    private SubscriptionBuilder builder(HadronListener listener, String group) {
         SubscriptionBuilder builder =
                 client.subscription(resolved(listener.stream()))
                         .group(group)
@@ -137,6 +96,10 @@ final class Listeners implements SmartLifecycle {
             String letters = resolved(listener.deadLetter());
             builder.createGroup(letters.isEmpty() ? options : options.withDeadLetter(letters));
         }
+        return builder;
+    }
+
+    private void subscribe(SubscriptionBuilder builder, String group, Handler handler) {
         Subscription subscription =
                 builder.handle(delivery -> {
                     inListener.set(true);
@@ -153,14 +116,18 @@ final class Listeners implements SmartLifecycle {
         try {
             subscription.await();
         } catch (HadronException e) {
-            failures.add("the listener of " + group + " has ended: " + e.getMessage());
+            String failure = "the listener of " + group + " has ended: " + e.getMessage();
+            failures.add(failure);
+            LOG.error(failure);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     private String resolved(String text) {
-        return context.getEnvironment().resolveRequiredPlaceholders(text);
+        String value = new EmbeddedValueResolver(context.getBeanFactory()).resolveStringValue(text);
+        // Without a configurer for placeholders, Spring leaves unknown ones in the text.
+        return context.getEnvironment().resolveRequiredPlaceholders(value == null ? "" : value);
     }
 
     List<String> failures() {
@@ -169,6 +136,7 @@ final class Listeners implements SmartLifecycle {
 
     @Override
     public void stop() {
+        beans.follow(null);
         if (inListener.get()) {
             // Another thread would wait for the listener that is stopping the application.
             subscriptions.forEach(Subscription::close);
