@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -61,7 +62,7 @@ public final class OutboxConfig {
                 fields.word(
                                 "largeObjects",
                                 text ->
-                                        Optional.of(text)
+                                        Optional.of(text.toLowerCase(Locale.ROOT))
                                                 .filter(List.of("true", "false")::contains),
                                 new TreeSet<>(List.of("true", "false")))
                         .map(Boolean::valueOf)

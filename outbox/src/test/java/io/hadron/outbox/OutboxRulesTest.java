@@ -3,12 +3,14 @@ package io.hadron.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
+import io.hadron.ddl.SourceFile;
 import io.hadron.proto.batch.RecordHeader;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,13 @@ class OutboxRulesTest {
         Event later = old.header(RowFormat.CREATED_HEADER, "later");
         assertThat(Proof.difference(later, old.key(), old.value(), today.headers()))
                 .isEqualTo(RowFormat.CREATED_HEADER);
+    }
+
+    @Test
+    void aBooleanMayHaveCapitals() {
+        String text = "database: {url: 'jdbc:postgresql:shop'}\nstream: a\nlargeObjects: True";
+        assertThat(OutboxConfig.parse(new SourceFile("a.yaml", text), Map.of()).largeObjects())
+                .isTrue();
     }
 
     @Test
