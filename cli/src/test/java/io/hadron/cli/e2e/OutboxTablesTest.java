@@ -198,7 +198,11 @@ class OutboxTablesTest extends OutboxFixture {
         connect("");
         awaitRows("error LIKE 'RECORD_TOO_LARGE%'", 1);
         NODE.apply(document + "4KiB}");
-        sql("UPDATE outbox SET error = NULL");
+        // The publisher may hear of the new limit a moment later.
+        eventually(() -> {
+            sql("UPDATE outbox SET error = NULL WHERE error IS NOT NULL");
+            assertThat(count("true")).isZero();
+        });
         awaitValues("small", "x".repeat(2000));
     }
 
