@@ -587,7 +587,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- ./hadron test --lint: the formatter, Error Prone and NullAway. They take several times as long as the compiler, so
+      <!-- The formatter, Error Prone and NullAway. They take several times as long as the compiler, so
            other builds go without them. The formatter runs inside Maven, which needs a JDK 21 or newer for it. -->
       <id>lint</id>
       <build>
