@@ -17,7 +17,7 @@ final class Draining {
 
     private static final long PAUSE_MS = 200;
 
-    /** If nothing is copied and nothing moves for this long, no other node can take the rest. */
+    /** After this time without a copy or a move, the drain ends unless a new plan has moves. */
     private static final Duration AT_REST = Duration.ofSeconds(5);
 
     private final Session session;
@@ -56,7 +56,11 @@ final class Draining {
                 progress.at(total - left, state);
                 reminder.waitingWithoutBar("Draining node " + id + ": " + state);
                 if (now.leaders() == 0 && time - moved > AT_REST.toNanos()) {
-                    return now;
+                    // The cluster controller may pause just as long between two plans.
+                    if (session.admin().rebalance() == 0) {
+                        return now;
+                    }
+                    moved = time;
                 }
                 if (time - begun > timeout.toNanos()) {
                     throw late(now, timeout);
