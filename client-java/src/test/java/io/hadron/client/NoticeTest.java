@@ -64,6 +64,20 @@ class NoticeTest {
     }
 
     @Test
+    void aTimeLimitOfYearsIsNotCountedDown() {
+        broker.onProduce = batch -> OnProduce.STORAGE_FULL;
+        PublisherOptions patient =
+                PublisherOptions.defaults().withDeliveryTimeout(Duration.ofDays(3_650));
+        try (Publisher publisher = client.publisher("shop/one", patient)) {
+            CompletableFuture<Receipt> receipt = publisher.publishAsync(Event.record("k", "v"));
+            awaitNotice("publishing to shop/one waits");
+            broker.onProduce = batch -> OnProduce.APPLY;
+            assertThat(receipt.join().offset()).isZero();
+        }
+        assertThat(notices).anyMatch(text -> text.endsWith("trying until it works"));
+    }
+
+    @Test
     void aFullDiskIsTheReasonWhenTheTimeIsOver() {
         broker.onProduce = batch -> OnProduce.STORAGE_FULL;
         PublisherOptions brief =

@@ -16,6 +16,9 @@ public final class Wait {
     /** Time limit of waits that never give up. */
     public static final long NO_LIMIT = -1;
 
+    /** Programs that never give up set a time limit of years. */
+    private static final long YEAR_MS = 365L * 24 * 60 * 60 * 1_000;
+
     private final Notices notices;
     private final String what;
     private boolean waiting;
@@ -53,7 +56,7 @@ public final class Wait {
                     what
                             + " waits: "
                             + cause.fault().message()
-                            + (leftMs == NO_LIMIT
+                            + (leftMs == NO_LIMIT || leftMs > YEAR_MS
                                     ? "; trying until it works"
                                     : "; trying for another "
                                             + Math.max(1, leftMs / 1_000)
