@@ -39,11 +39,15 @@ class DeadLetterCrashTest {
     private static final int MAX_DELIVERIES = 8;
     private static final Duration PROMPT = Duration.ofSeconds(10);
 
+    /** The producer's lead over the consumers. Without a limit, slow restarts add work. */
+    private static final int LEAD = 1_000;
+
     @TempDir private Path data;
 
     private final Set<String> acked = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean producing = new AtomicBoolean(true);
     private final AtomicInteger published = new AtomicInteger();
+    private final AtomicInteger furthest = new AtomicInteger();
     private final AtomicBoolean consuming = new AtomicBoolean(true);
 
     /**
@@ -112,7 +116,9 @@ class DeadLetterCrashTest {
                                             .publishAsync(
                                                     Event.record("k" + i, Integer.toString(i)))
                                             .thenRun(published::incrementAndGet);
-                            LockSupport.parkNanos(1_000_000);
+                            do {
+                                LockSupport.parkNanos(1_000_000);
+                            } while (producing.get() && i > furthest.get() + LEAD);
                         }
                         publisher.flush();
                     }
@@ -142,6 +148,7 @@ class DeadLetterCrashTest {
 
     private void settle(Delivery delivery, String value) {
         assertThat(delivery.attempt()).isBetween(1, MAX_DELIVERIES);
+        furthest.accumulateAndGet(Integer.parseInt(value), Math::max);
         switch (fate(value)) {
             case 0 -> {
                 var _ = delivery.ackAsync().thenRun(() -> acked.add(value));
