@@ -15,7 +15,7 @@
   <properties>
     <!-- Netty reports the fate of a write through its own futures and the pipeline's exception handlers. -->
     <errorprone.module>-Xep:FutureReturnValueIgnored:OFF</errorprone.module>
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
