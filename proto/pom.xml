@@ -84,7 +84,7 @@
                 </goals>
                 <configuration>
                   <jvm>${java17.home}/bin/java</jvm>
-                  <argLine>${test.jvm.heap} -ea</argLine>
+                  <argLine>${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} -ea</argLine>
                   <reportsDirectory>${project.build.directory}/surefire-reports-java17</reportsDirectory>
                 </configuration>
               </execution>
