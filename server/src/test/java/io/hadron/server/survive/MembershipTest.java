@@ -38,6 +38,7 @@ class MembershipTest {
     }
 
     @Test
+    @Tag("alone")
     void nodesAreDrainedRemovedAndReplaced() throws Exception {
         try (ClusterProcesses cluster = ClusterProcesses.start(folder, 3);
                 HadronClient client = cluster.connect()) {

@@ -41,6 +41,7 @@ class OutageTest {
     }
 
     @Test
+    @Tag("alone")
     void leadersStandStillAreKilledAndStop() throws Exception {
         try (ClusterProcesses cluster = ClusterProcesses.start(folder, 3);
                 HadronClient client = cluster.connect()) {
