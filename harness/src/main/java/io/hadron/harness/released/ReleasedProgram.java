@@ -132,7 +132,7 @@ public final class ReleasedProgram {
 
     private void publish() throws InterruptedException {
         try (Publisher publisher = client.publisher(stream)) {
-            for (int i = 0; !stopped.await(10, TimeUnit.MILLISECONDS); i++) {
+            for (int i = 0; !stopped.await(100, TimeUnit.MILLISECONDS); i++) {
                 String value = "record-" + i;
                 try {
                     Receipt receipt =

@@ -19,6 +19,9 @@ final class Upgrades {
     private static final String TODAY = "";
     private static final int TRAFFIC = 200;
 
+    /** A higher rate fills two processors, and each of the many starts then takes much longer. */
+    private static final int RATE = 20;
+
     private Upgrades() {}
 
     static List<Scenario> all() {
@@ -54,7 +57,7 @@ final class Upgrades {
         Stage stage =
                 trial.stage(
                         ClusterOptions.direct(nodes),
-                        USUAL.withRate(100),
+                        USUAL.withRate(RATE),
                         node -> node.install(released));
         List<ClientProgram> programs = programs(trial, released, stage.cluster().url());
         for (ClientProgram program : programs) {
