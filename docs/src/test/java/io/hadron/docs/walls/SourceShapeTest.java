@@ -2,6 +2,7 @@ package io.hadron.docs.walls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.docs.Project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,11 +35,11 @@ class SourceShapeTest {
         return found;
     }
 
-    /** All Java sources of all modules; tests run in the folder of their module. */
+    /** All Java sources of all modules. */
     private static List<Path> sources() throws IOException {
         var found = new ArrayList<Path>();
-        try (var modules = Files.list(Path.of("..").toRealPath())) {
-            for (var module : modules.filter(path -> Files.exists(path.resolve("src"))).toList()) {
+        for (var module : Project.modules()) {
+            if (Files.exists(module.resolve("src"))) {
                 try (var files = Files.walk(module.resolve("src"))) {
                     files.filter(path -> path.toString().endsWith(".java")).forEach(found::add);
                 }

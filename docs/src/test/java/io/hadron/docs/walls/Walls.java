@@ -10,16 +10,13 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.hadron.docs.Project;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The rules. A rule without classes to look at passes: packages appear as the broker grows. */
 final class Walls {
@@ -272,14 +269,11 @@ final class Walls {
      * under other names in it.
      */
     static JavaClasses production() {
-        try (Stream<Path> modules = Files.list(Path.of(".."))) {
-            return new ClassFileImporter()
-                    .importPaths(
-                            modules.map(module -> module.resolve("target/classes"))
-                                    .filter(Files::isDirectory)
-                                    .toList());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ClassFileImporter()
+                .importPaths(
+                        Project.modules().stream()
+                                .map(module -> module.resolve("target/classes"))
+                                .filter(Files::isDirectory)
+                                .toList());
     }
 }
