@@ -25,9 +25,9 @@
     <module>raft-controller</module>
     <module>server</module>
     <module>client-java</module>
-    <module>spring-boot-starter</module>
-    <module>outbox</module>
-    <module>testkit</module>
+    <module>integrations/spring-boot-starter</module>
+    <module>integrations/outbox</module>
+    <module>integrations/testkit</module>
     <module>cli</module>
     <module>simulation</module>
     <module>bench</module>

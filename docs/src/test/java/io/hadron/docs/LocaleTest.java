@@ -23,7 +23,7 @@ class LocaleTest {
                             + "|SimpleDateFormat|DecimalFormat|Calendar\\.getInstance|Locale\\.[gs]etDefault");
 
     @ParameterizedTest
-    @ValueSource(strings = {"proto", "client-java", "spring-boot-starter", "testkit"})
+    @ValueSource(strings = {"proto", "client-java", "integrations/spring-boot-starter", "integrations/testkit"})
     void librariesNameTheirLocale(String module) throws IOException {
         try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

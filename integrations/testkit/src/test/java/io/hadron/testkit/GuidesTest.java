@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the Java examples of the guides. */
 @Timeout(60)
 class GuidesTest {
-    private final String documents = "../examples/orders/fulfil.yaml";
+    private final String documents = "../../examples/orders/fulfil.yaml";
 
     private interface Cards {
         String charge(String order, String idempotencyKey);
@@ -35,7 +35,7 @@ class GuidesTest {
         String source =
                 Files.readString(Path.of("src/test/java/io/hadron/testkit/GuidesTest.java"))
                         .replaceAll("\\s", "");
-        String page = Files.readString(Path.of("../docs/guide/" + guide + ".md"));
+        String page = Files.readString(Path.of("../../docs/guide/" + guide + ".md"));
         assertThat(Pattern.compile("(?s)`{3}java(.*?)`{3}").matcher(page).results())
                 .isNotEmpty()
                 .allSatisfy(example ->

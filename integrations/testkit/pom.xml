@@ -6,6 +6,7 @@
     <groupId>io.hadron</groupId>
     <artifactId>hadron</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hadron-testkit</artifactId>

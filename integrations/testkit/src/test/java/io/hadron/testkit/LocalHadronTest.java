@@ -82,7 +82,7 @@ class LocalHadronTest extends LocalTest {
 
     @Test
     void theExampleIsAppliedFromItsFile() {
-        hadron.apply("../examples/orders/fulfil.yaml");
+        hadron.apply("../../examples/orders/fulfil.yaml");
         assertThat(admin.list("shop"))
                 .singleElement()
                 .satisfies(info ->
