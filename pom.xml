@@ -29,9 +29,9 @@
     <module>integrations/outbox</module>
     <module>integrations/testkit</module>
     <module>cli</module>
-    <module>simulation</module>
+    <module>tests/simulation</module>
     <module>bench</module>
-    <module>harness</module>
+    <module>tests/harness</module>
     <module>docs</module>
   </modules>
 

@@ -18,7 +18,7 @@ class LengthsTest {
 
     @Test
     void thePageOfTheHarnessTellsTheSum() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/internals/harness.md")))
+        assertThat(Files.readString(Path.of("../../docs/internals/harness.md")))
                 .contains(Lengths.total(Catalog.all()));
     }
 }

@@ -38,7 +38,7 @@ public final class ClientProgram implements AutoCloseable {
     public static Path compile(String classPath, Path folder) throws IOException {
         Path source =
                 ReleasedBuild.project()
-                        .resolve("harness/src/main/java")
+                        .resolve("tests/harness/src/main/java")
                         .resolve(MAIN.replace('.', '/') + ".java");
         Files.createDirectories(folder);
         int code =

@@ -142,7 +142,7 @@ class SimulationTest {
         // The recorded seed saves the search, until a change of the simulator moves it.
         Matcher recorded =
                 Pattern.compile("`" + bug + "` \\| (\\d+)")
-                        .matcher(Files.readString(Path.of("../docs/reliability/simulator.md")));
+                        .matcher(Files.readString(Path.of("../../docs/reliability/simulator.md")));
         long seed = recorded.find() ? Long.parseLong(recorded.group(1)) : 1;
         if (ResultTable.isSeenIn(bug, Simulation.run(ResultTable.options(bug).withSeed(seed)))) {
             return;

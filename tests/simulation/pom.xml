@@ -6,6 +6,7 @@
     <groupId>io.hadron</groupId>
     <artifactId>hadron</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hadron-simulation</artifactId>
@@ -83,7 +84,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Checks docs/internals/spec with TLC: mvn -pl simulation -am -Ptlc -DskipTests test -->
+      <!-- Checks docs/internals/spec with TLC: mvn -pl tests/simulation -am -Ptlc -DskipTests test -->
       <id>tlc</id>
       <properties>
         <tlc.behaviors>20000</tlc.behaviors>
@@ -113,7 +114,7 @@
                 <configuration>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
-                  <workingDirectory>${project.basedir}/../docs/internals/spec</workingDirectory>
+                  <workingDirectory>${project.basedir}/../../docs/internals/spec</workingDirectory>
                   <arguments>
                     <argument>-XX:+UseParallelGC</argument>
                     <argument>-classpath</argument>

@@ -36,7 +36,7 @@ public record ReleasedBuild(String commit, int level, String refusal) {
      * Returns the project's directory, from the launcher. Tests run in the directory of a module.
      */
     static Path project() {
-        return Path.of(System.getProperty("hadron.home", "..")).toAbsolutePath().normalize();
+        return Path.of(System.getProperty("hadron.home", "../..")).toAbsolutePath().normalize();
     }
 
     /** Returns why the version cannot be built here; null = it can. */
@@ -63,7 +63,7 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     }
 
     private static Path script() {
-        return project().resolve("harness").resolve("released-build");
+        return project().resolve("tests/harness/released-build");
     }
 
     private static Answer ask(String... arguments) {

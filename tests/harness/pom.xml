@@ -6,6 +6,7 @@
     <groupId>io.hadron</groupId>
     <artifactId>hadron</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hadron-harness</artifactId>
@@ -66,7 +67,7 @@
       </resource>
       <resource>
         <!-- The failing disk, shared with the tests of the store. -->
-        <directory>../storage/src/test/resources</directory>
+        <directory>../../storage/src/test/resources</directory>
         <includes>
           <include>failing-fsync.c</include>
         </includes>
