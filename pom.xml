@@ -32,7 +32,7 @@
     <module>tests/simulation</module>
     <module>bench</module>
     <module>tests/harness</module>
-    <module>docs</module>
+    <module>tests/rules</module>
   </modules>
 
   <properties>

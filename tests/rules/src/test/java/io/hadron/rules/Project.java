@@ -1,0 +1,30 @@
+package io.hadron.rules;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The source tree that the rules examine. */
+public final class Project {
+    /** Tests run in the folder of their module. */
+    public static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+    private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+
+    private Project() {}
+
+    /** The folders of all modules of the build, at any depth. */
+    public static List<Path> modules() {
+        try {
+            return MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")))
+                    .results()
+                    .map(module -> ROOT.resolve(module.group(1)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.hadron.rules;
+
+import static io.hadron.rules.Project.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.server.session.OutOfMemory;
+import io.netty.util.internal.PlatformDependent;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The flags of the JVM that servers run in: the same everywhere, and they do what they are for. */
+class ServerFlagsTest {
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^([A-Z0-9_]+)=\"(.*)\"$");
+    private static final Pattern VARIABLE = Pattern.compile("\\$([A-Z0-9_]+)");
+    private static final Pattern ARGUMENT = Pattern.compile("<arg>(-[^c].*)</arg>");
+
+    private static List<String> ofLauncher() throws IOException {
+        Map<String, String> variables = new HashMap<>();
+        Matcher lines = ASSIGNMENT.matcher(Files.readString(ROOT.resolve("hadron")));
+        while (lines.find()) {
+            String value =
+                    VARIABLE.matcher(lines.group(2))
+                            .replaceAll(found ->
+                                    Matcher.quoteReplacement(
+                                            variables.getOrDefault(found.group(1), "")));
+            variables.put(lines.group(1), value);
+        }
+        return List.of((variables.get("QUIET_JVM") + " " + variables.get("SERVER_JVM")).split(" "));
+    }
+
+    @Test
+    void theImageHasTheFlagsOfTheLauncher() throws IOException {
+        String pom = Files.readString(ROOT.resolve("image/pom.xml"));
+        String entrypoint =
+                pom.substring(pom.indexOf("<entrypoint>"), pom.indexOf("</entrypoint>"));
+        List<String> ofImage =
+                ARGUMENT.matcher(entrypoint).results().map(found -> found.group(1)).toList();
+        assertThat(ofImage).containsExactlyInAnyOrderElementsOf(ofLauncher());
+    }
+
+    /** To zero a chunk of the pool holds all connections of a thread up. */
+    @Test
+    void networkBuffersAreNotZeroed() throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ofLauncher());
+        command.addAll(
+                List.of("-cp", System.getProperty("java.class.path"), RawBuffers.class.getName()));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said =
+                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        assertThat(said).isEqualTo("raw buffers: true");
+    }
+
+    /** A node that lingers without memory answers nobody, and nobody takes over from it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"heap", "direct", "threads"})
+    void outOfMemoryEndsTheProcess(String kind) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ofLauncher());
+        command.addAll(List.of("-Xmx32m", "-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(Exhaustion.class.getName(), kind));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isEqualTo(OutOfMemory.EXIT_CODE);
+        assertThat(said).containsIgnoringCase("OutOfMemoryError");
+    }
+
+    /** Runs out of memory on a thread that nobody waits for, and would live on. */
+    static final class Exhaustion {
+        private static final int ENOUGH = 10_000;
+        private static final List<Object> HELD = new ArrayList<>();
+
+        private Exhaustion() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            OutOfMemory.endsProcess();
+            Thread.ofPlatform()
+                    .start(() -> {
+                        for (int i = 0; i < ENOUGH; i++) {
+                            take(args[0]);
+                        }
+                    });
+            new CountDownLatch(1).await();
+        }
+
+        private static void take(String kind) {
+            switch (kind) {
+                case "heap" -> HELD.add(new byte[1 << 20]);
+                case "direct" -> HELD.add(ByteBuffer.allocateDirect(64 << 20));
+                // No machine has a stack of this size.
+                default -> new Thread(null, () -> {}, "huge", 1L << 46).start();
+            }
+        }
+    }
+
+    /** Says whether Netty takes memory as it is. */
+    static final class RawBuffers {
+        private RawBuffers() {}
+
+        public static void main(String[] args) {
+            System.out.println("raw buffers: " + PlatformDependent.useDirectBufferNoCleaner());
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.hadron.rules.walls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.rules.Project;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What can only be seen in the source. */
+class SourceShapeTest {
+
+    private static final int MAX_LINES = 500;
+
+    @Test
+    void noFileIsTooLong() throws IOException {
+        var sources = sources();
+        assertThat(sources).isNotEmpty();
+        assertThat(tooLong(sources)).as("files of more than %s lines", MAX_LINES).isEmpty();
+    }
+
+    private static List<String> tooLong(List<Path> sources) throws IOException {
+        var found = new ArrayList<String>();
+        for (var source : sources) {
+            try (var lines = Files.lines(source)) {
+                var count = lines.count();
+                if (count > MAX_LINES) {
+                    found.add(source + ": " + count);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** All Java sources of all modules. */
+    private static List<Path> sources() throws IOException {
+        var found = new ArrayList<Path>();
+        for (var module : Project.modules()) {
+            if (Files.exists(module.resolve("src"))) {
+                try (var files = Files.walk(module.resolve("src"))) {
+                    files.filter(path -> path.toString().endsWith(".java")).forEach(found::add);
+                }
+            }
+        }
+        return found;
+    }
+}
