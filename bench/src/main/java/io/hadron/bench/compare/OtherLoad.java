@@ -14,47 +14,42 @@ import java.util.Set;
  * the measured brokers.
  *
  * @param atNanos time of the measurement, as {@link System#nanoTime}
- * @param otherSeconds CPU time of all other processes
+ * @param processes all processes of the machine, by their id
+ * @param own the ids of the processes that do not count
  * @param stolenSeconds time taken by the host
  */
-record OtherLoad(long atNanos, double otherSeconds, double stolenSeconds) {
+record OtherLoad(
+        long atNanos, Map<Long, ProcessStat> processes, Set<Long> own, double stolenSeconds) {
     private static final long KERNEL = 2;
     private static final int STEAL = 8;
     private static final double TICKS_PER_SECOND = 100;
     private static final double NANOS = 1e9;
 
     static OtherLoad now() {
-        Map<Long, ProcessStat> all = ProcessStat.all();
-        Set<Long> ours = new HashSet<>();
-        ours.add(ProcessHandle.current().pid());
-        ProcessHandle.current().descendants().forEach(child -> ours.add(child.pid()));
-        double seconds = 0;
-        for (ProcessStat stat : all.values()) {
-            boolean kernel = stat.pid() == KERNEL || stat.parent() == KERNEL;
-            if (!kernel && !ours.contains(stat.pid()) && !isAncestor(stat.pid(), all)) {
-                seconds += stat.cpuSeconds() + stat.reapedCpuSeconds();
-            }
-        }
-        return new OtherLoad(System.nanoTime(), seconds, stolen());
+        return of(System.nanoTime(), ProcessStat.all(), ProcessHandle.current().pid(), stolen());
     }
 
-    /**
-     * Returns whether a process is an ancestor of this one. Ancestors do not count: they collect
-     * the time of this process when it ends.
-     */
-    private static boolean isAncestor(long pid, Map<Long, ProcessStat> all) {
-        long at = ProcessHandle.current().pid();
-        while (at > 1) {
-            ProcessStat stat = all.get(at);
-            if (stat == null) {
-                return false;
-            }
-            at = stat.parent();
-            if (at == pid) {
-                return true;
+    /** The ancestors of {@code self} do not count: they collect the time of its orphans. */
+    static OtherLoad of(
+            long atNanos, Map<Long, ProcessStat> processes, long self, double stolenSeconds) {
+        Set<Long> own = lineage(self, processes);
+        for (long pid : processes.keySet()) {
+            Set<Long> lineage = lineage(pid, processes);
+            if (lineage.contains(self) || lineage.contains(KERNEL)) {
+                own.add(pid);
             }
         }
-        return false;
+        return new OtherLoad(atNanos, processes, own, stolenSeconds);
+    }
+
+    /** Returns the ids of a process and its ancestors. */
+    private static Set<Long> lineage(long pid, Map<Long, ProcessStat> processes) {
+        Set<Long> found = new HashSet<>();
+        ProcessStat at = processes.get(pid);
+        while (at != null && found.add(at.pid())) {
+            at = processes.get(at.parent());
+        }
+        return found;
     }
 
     /**
@@ -62,11 +57,22 @@ record OtherLoad(long atNanos, double otherSeconds, double stolenSeconds) {
      * from 0 to 1.
      */
     double shareSince(OtherLoad before) {
+        // When a parent ends, the processes above or below it are no relatives any more. Both sums
+        // must leave them out, or the time of their whole lives would count for this interval.
+        Set<Long> leftOut = new HashSet<>(own);
+        leftOut.addAll(before.own);
         double taken =
-                Math.max(0, otherSeconds - before.otherSeconds)
+                Math.max(0, secondsWithout(leftOut) - before.secondsWithout(leftOut))
                         + Math.max(0, stolenSeconds - before.stolenSeconds);
         double wall = (atNanos - before.atNanos) / NANOS;
         return taken / (wall * Runtime.getRuntime().availableProcessors());
+    }
+
+    private double secondsWithout(Set<Long> leftOut) {
+        return processes.values().stream()
+                .filter(process -> !leftOut.contains(process.pid()))
+                .mapToDouble(process -> process.cpuSeconds() + process.reapedCpuSeconds())
+                .sum();
     }
 
     private static double stolen() {
