@@ -61,9 +61,9 @@ record Report(
 
     /** Returns the report as a Markdown page. */
     String markdown() {
-        StringBuilder text = new StringBuilder("# Hadron and Apache Kafka side by side\n\n");
+        StringBuilder text = new StringBuilder("# Benchmark report\n\n");
         text.append("Measured ").append(at.toString(), 0, 10).append(" with `").append(command);
-        text.append("`. How to read this: [README.md](README.md).\n\n");
+        text.append("`. The method is in `docs/benchmarks/README.md`.\n\n");
         text.append("- ").append(String.join(", ", versions)).append('\n');
         text.append(
                 String.format(
@@ -142,7 +142,7 @@ record Report(
                         figure(row.ratio()),
                         row.bar().text(),
                         !judged ? "" : row.holds() ? "yes" : "NO",
-                        percent(row.hadron()) + "/" + percent(row.other()),
+                        spread(row.hadron()) + "/" + spread(row.other()),
                         row.hadron().sorted().size() + "/" + row.other().sorted().size()
                     });
         }
@@ -161,8 +161,9 @@ record Report(
         return String.format(Locale.ROOT, format, value);
     }
 
-    private static String percent(Samples samples) {
-        return samples.isEmpty()
+    /** A single run has no spread, and "0%" would look like a steady result. */
+    private static String spread(Samples samples) {
+        return samples.sorted().size() < 2
                 ? "-"
                 : String.format(Locale.ROOT, "%.0f%%", samples.spread() * 100);
     }

@@ -55,7 +55,7 @@ class ReportTest {
                 .contains("Some CPU, 2 cores, 4,096 MiB")
                 .contains("Measured 2026-01-02 with `./hadron bench compare`")
                 .contains("| produce | MiB/s | 210 | 100 | 2.10 | >= 2.0 x | yes | 48%/20% | 3/3 |")
-                .contains("| latency | ms p99 | 9.00 | 10.00 | 0.90 | <= 0.5 x | NO |")
+                .contains("| latency | ms p99 | 9.00 | 10.00 | 0.90 | <= 0.5 x | NO | -/- | 1/1 |")
                 .contains("- odd");
     }
 
