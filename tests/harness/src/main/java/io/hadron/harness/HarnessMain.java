@@ -33,12 +33,12 @@ public final class HarnessMain {
             usage: hadron harness --all | --short | --scenario F01[,F06...] | --list
                      [--rounds N] [--nodes N] [--seed S] [--brief] [--set VARIABLE=VALUE] [--image NAME] [--work DIR] [--out DIR | --no-report]
               --all        all scenarios, with the full number of rounds
-              --short      a few scenarios in about a minute, without result pages
+              --short      a few scenarios in about three minutes, without result pages
               --list       list all scenarios, and why some cannot run on this machine
               --brief      shorter pauses
               --set        an environment variable of every node; may be repeated
               --image NAME run nodes in containers of this image instead of processes
-              --out DIR    directory for the result pages (default: docs/reliability/harness)\
+              --out DIR    directory for the result pages and their table (default: target/harness, and docs/reliability/harness.md)\
             """;
 
     /** The parsed options. */
@@ -53,8 +53,8 @@ public final class HarnessMain {
         private boolean list;
         private boolean help;
         private @Nullable Path work;
-        private @Nullable Path out =
-                Path.of(System.getProperty("hadron.home", ".")).resolve("docs/reliability/harness");
+        private @Nullable Report report =
+                Report.ofProject(Path.of(System.getProperty("hadron.home", ".")));
     }
 
     private HarnessMain() {}
@@ -115,10 +115,8 @@ public final class HarnessMain {
             if (result.verdict() == Result.Verdict.BAD) {
                 bad++;
             }
-            if (request.out != null) {
-                var report = new Report(request.out);
-                report.write(scenario, result);
-                report.summarize(Catalog.all());
+            if (request.report != null) {
+                request.report.write(scenario, result);
             }
         }
         out.printf(
@@ -145,12 +143,12 @@ public final class HarnessMain {
                 case "--list" -> request.list = true;
                 case "--help" -> request.help = true;
                 case "--brief" -> request.brief = true;
-                case "--no-report" -> request.out = null;
+                case "--no-report" -> request.report = null;
                 case "--short" -> {
                     request.scenarios = Catalog.SHORT.stream().map(Catalog::of).toList();
                     request.rounds = SHORT_ROUNDS;
                     request.brief = true;
-                    request.out = null;
+                    request.report = null;
                 }
                 default -> {
                     if (i + 1 == args.length) {
@@ -186,7 +184,7 @@ public final class HarnessMain {
             }
             case "--image" -> request.image = value;
             case "--work" -> request.work = Path.of(value).toAbsolutePath();
-            case "--out" -> request.out = Path.of(value).toAbsolutePath();
+            case "--out" -> request.report = Report.in(Path.of(value).toAbsolutePath());
             default -> throw new IllegalArgumentException("unknown option " + option);
         }
     }

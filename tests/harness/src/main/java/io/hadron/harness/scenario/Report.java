@@ -11,32 +11,40 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the result pages: one page per scenario, and a summary. The first line of a page contains
- * its row of the summary.
+ * Writes the result of a scenario: a page with the details, and a row in the table of all
+ * scenarios.
  */
 public final class Report {
-    private static final String ROW = "<!-- row: ";
-    private static final String ROW_END = " -->";
-
     private final Path folder;
+    private final ResultTable table;
 
-    /**
-     * Creates a report.
-     *
-     * @param folder directory for the pages; created if missing
-     */
-    public Report(Path folder) {
+    private Report(Path folder, Path table) {
         this.folder = folder;
+        this.table = new ResultTable(table);
     }
 
-    /** Writes the page of a scenario. */
+    /** Returns a report that keeps pages and table in one directory, which it creates if needed. */
+    public static Report in(Path folder) {
+        return new Report(folder, folder.resolve("README.md"));
+    }
+
+    /** Returns a report that updates the table in the manual, and keeps the pages out of it. */
+    public static Report ofProject(Path root) {
+        return new Report(
+                root.resolve("target/harness"), root.resolve("docs/reliability/harness.md"));
+    }
+
+    /** Records a result. A skipped scenario keeps its earlier result. */
     public void write(Scenario scenario, Result result) throws IOException {
-        if (result.verdict() == Result.Verdict.SKIPPED) {
-            return; // keep the older result; the summary says why the scenario did not run here
+        if (result.verdict() != Result.Verdict.SKIPPED) {
+            writePage(scenario, result);
         }
+        table.update(result);
+    }
+
+    private void writePage(Scenario scenario, Result result) throws IOException {
         Files.createDirectories(folder);
         List<String> lines = new ArrayList<>();
-        lines.add(ROW + row(scenario, result) + ROW_END);
         lines.add("# " + scenario.id() + ": " + scenario.what());
         lines.add("");
         lines.add("Written by `./hadron harness`; do not edit.");
@@ -51,7 +59,7 @@ public final class Report {
                         + result.outage()
                         + " |");
         lines.add("| broken promises | " + result.problems().size() + " |");
-        lines.add("| verdict | " + verdict(result) + " |");
+        lines.add("| verdict | " + ResultTable.verdict(result) + " |");
         lines.add("| took | " + result.seconds() + " s |");
         lines.add("| when and where | " + LocalDate.now(ZoneOffset.UTC) + ", " + machine() + " |");
         lines.add(
@@ -71,24 +79,6 @@ public final class Report {
         }
     }
 
-    private static String row(Scenario scenario, Result result) {
-        return "| [%s](%s.md) | %s | %s | %d | %d | %d | %s | %s |"
-                .formatted(
-                        scenario.id(),
-                        scenario.id(),
-                        scenario.what(),
-                        scenario.checks(),
-                        result.played().rounds(),
-                        result.operations(),
-                        result.problems().size(),
-                        result.outage(),
-                        verdict(result));
-    }
-
-    private static String verdict(Result result) {
-        return result.verdict() == Result.Verdict.GOOD ? "good" : "**BAD**";
-    }
-
     private static String machine() {
         return Runtime.getRuntime().availableProcessors()
                 + " cores, "
@@ -99,37 +89,5 @@ public final class Report {
                         .formatted(
                                 ManagementFactory.getOperatingSystemMXBean()
                                         .getSystemLoadAverage());
-    }
-
-    /** Writes the summary of all scenarios. */
-    public void summarize(List<Scenario> scenarios) throws IOException {
-        Files.createDirectories(folder);
-        List<String> lines = new ArrayList<>();
-        lines.add("# Results of the harness");
-        lines.add("");
-        lines.add(
-                "Written by `./hadron harness`; do not edit. What the columns mean: [../README.md](../README.md).");
-        lines.add("");
-        lines.add(
-                "| id | what is done | must hold | rounds | operations | broken | without writes (p50 / p99 / longest) | verdict |");
-        lines.add("|---|---|---|--:|--:|--:|---|---|");
-        for (Scenario scenario : scenarios) {
-            lines.add(rowOf(scenario));
-        }
-        Files.write(folder.resolve("README.md"), lines, StandardCharsets.UTF_8);
-    }
-
-    private String rowOf(Scenario scenario) throws IOException {
-        Path page = folder.resolve(scenario.id() + ".md");
-        if (Files.exists(page)) {
-            String first = Files.readAllLines(page, StandardCharsets.UTF_8).getFirst();
-            if (first.startsWith(ROW) && first.endsWith(ROW_END)) {
-                return first.substring(ROW.length(), first.length() - ROW_END.length());
-            }
-        }
-        String obstacle = scenario.obstacle();
-        String why = obstacle == null ? "not run yet" : obstacle;
-        return "| %s | %s | %s | - | - | - | - | %s |"
-                .formatted(scenario.id(), scenario.what(), scenario.checks(), why);
     }
 }

@@ -22,7 +22,7 @@ class PlayerTest {
         Result result = new Player(folder, Silence.STREAM).play(scenario, options);
         assertThat(result.verdict()).isEqualTo(Result.Verdict.SKIPPED);
         assertThat(result.notes()).singleElement().asString().contains("nodes in processes");
-        new Report(folder).write(scenario, result);
+        Report.in(folder).write(scenario, result);
         assertThat(page).hasContent("as it was");
     }
 }
