@@ -24,6 +24,8 @@ class AmountsTest {
         Amounts.Time time = new Amounts.Time();
         assertThat(time.convert("5ms")).isEqualTo(Duration.ofMillis(5));
         assertThat(time.convert("2m")).isEqualTo(Duration.ofMinutes(2));
+        assertThat(time.convert("2M")).isEqualTo(Duration.ofMinutes(2));
+        assertThat(time.convert("250us")).isEqualTo(Duration.ofNanos(250_000));
         assertThat(time.convert("0")).isEqualTo(Duration.ZERO);
     }
 

@@ -6,8 +6,10 @@ import io.hadron.core.model.Names;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.Spelling;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -143,7 +145,7 @@ public final class FieldReader {
         Optional<String> text = text(name);
         Optional<T> value = text.flatMap(parser);
         if (text.isPresent() && value.isEmpty()) {
-            String hint = Spelling.hint(text.get(), words);
+            String hint = hint(text.get(), words);
             problems.add(
                     ProblemCode.INVALID_VALUE,
                     placeOf(name),
@@ -316,9 +318,9 @@ public final class FieldReader {
     }
 
     private void unknown(String name, YamlNode.Entry entry) {
-        String hint = Spelling.hint(name, known);
+        String hint = hint(name, known);
         // A misspelled or misplaced field is one mistake, although it is also missing.
-        Problem same = Spelling.nearest(name, missing.keySet()).map(missing::remove).orElse(null);
+        Problem same = nearest(name, missing.keySet()).map(missing::remove).orElse(null);
         if (same != null) {
             problems.withdraw(same);
             hint = hint.isEmpty() ? same.message() + ": check the indentation" : hint;
@@ -360,5 +362,14 @@ public final class FieldReader {
     private String pathOf(String name) {
         String shown = Names.objectProblem(name) == null ? name : Names.quoted(name);
         return path.isEmpty() ? shown : path + "." + shown;
+    }
+
+    /** Returns a hint for the end of a message, or an empty text if no known word is similar. */
+    private static String hint(String word, Collection<String> known) {
+        return nearest(word, known).map(near -> "did you mean '" + near + "'?").orElse("");
+    }
+
+    private static Optional<String> nearest(String word, Collection<String> known) {
+        return Spelling.bestWithin(word.length() < 3 ? 1 : 2, word, known).stream().findFirst();
     }
 }

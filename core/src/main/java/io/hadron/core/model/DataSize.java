@@ -4,15 +4,22 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A number of bytes, written {@code 10GiB}, {@code 512KiB}, {@code 100MB} or {@code 4096}. */
+/**
+ * A number of bytes, written {@code 10GiB}, {@code 512Ki}, {@code 100MB}, {@code 64K} or {@code
+ * 4096}. Units with an "i" are powers of 1024, the others are powers of 1000.
+ */
 public record DataSize(long bytes) implements Comparable<DataSize> {
-    private static final Pattern TEXT = Pattern.compile("([0-9]{1,19}) ?([A-Za-z]{0,3})");
+    private static final Pattern TEXT = Pattern.compile("([0-9]{1,19})\\s*([A-Za-z]{0,3})");
     private static final String[] BINARY = {"KiB", "MiB", "GiB", "TiB", "PiB"};
 
     public DataSize {
         if (bytes < 0) {
             throw new IllegalArgumentException("size " + bytes + ": must not be negative");
         }
+    }
+
+    public static DataSize ofKib(long count) {
+        return new DataSize(Math.multiplyExact(count, 1L << 10));
     }
 
     public static DataSize ofMib(long count) {
@@ -26,7 +33,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
      *     forms
      */
     public static DataSize parse(String text) {
-        Matcher matcher = TEXT.matcher(text);
+        Matcher matcher = TEXT.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
                     Names.quoted(text) + " is not a size; write it as 512KiB, 100MB or 10GiB");
@@ -40,7 +47,10 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
     }
 
     private static long unit(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
+        // Only a capital may stand without its B: 10m means minutes elsewhere, and 10MiB to the
+        // JVM.
+        String whole = text.matches("[KMGTP]i?") ? text + "B" : text;
+        return switch (whole.toLowerCase(Locale.ROOT)) {
             case "", "b" -> 1;
             case "kib" -> 1L << 10;
             case "mib" -> 1L << 20;
@@ -58,6 +68,15 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
                                     + text
                                     + "'; use B, KiB, MiB, GiB, TiB, KB, MB, GB or TB");
         };
+    }
+
+    /** Returns the bytes of a size that is known to be below 2 GiB. */
+    public int toInt() {
+        return Math.toIntExact(bytes);
+    }
+
+    public DataSize plus(DataSize more) {
+        return new DataSize(Math.addExact(bytes, more.bytes));
     }
 
     @Override

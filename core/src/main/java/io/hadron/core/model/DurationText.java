@@ -1,15 +1,18 @@
 package io.hadron.core.model;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as text: {@code 7d}, {@code 1h30m}, {@code 30s}, {@code 250ms}. */
+/** Durations as text: {@code 7d}, {@code 1h30m}, {@code 30 s}, {@code 250ms}, {@code 0}. */
 public final class DurationText {
-    private static final Pattern WHOLE = Pattern.compile("(?:[0-9]{1,18}(?:ms|s|m|h|d|w))+");
-    private static final Pattern PART = Pattern.compile("([0-9]{1,18})(ms|s|m|h|d|w)");
-    private static final int LONGEST_TEXT = 64;
-    private static final String[] UNITS = {"d", "h", "m", "s", "ms"};
+    /** Units may be capitals, except M: a retention of 6M must not end after six minutes. */
+    private static final Pattern PART =
+            Pattern.compile("\\G([0-9]{1,18})\\s*((?i:us|ms|s|h|d|w)|m)");
+
+    private static final String[] WRITTEN_UNITS = {"d", "h", "m", "s", "ms"};
 
     /** 100 years. A longer duration is refused as a typing error. */
     private static final Duration LONGEST = Duration.ofDays(36_525);
@@ -17,59 +20,89 @@ public final class DurationText {
     private DurationText() {}
 
     /**
-     * Parses a duration.
+     * Parses a duration that the broker can store: whole milliseconds, and at most 100 years.
      *
-     * @throws IllegalArgumentException if the text is not a duration; the message shows the
+     * @throws IllegalArgumentException if the text is not such a duration; the message shows the
      *     accepted forms
      */
     public static Duration parse(String text) {
-        if (text.length() > LONGEST_TEXT || !WHOLE.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                    Names.quoted(text) + " is not a duration; write it as 7d, 1h30m, 30s or 250ms");
+        Duration duration = parseExact(text);
+        if (duration.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException(Names.quoted(text) + " is longer than 100 years");
         }
+        if (!duration.equals(duration.truncatedTo(ChronoUnit.MILLIS))) {
+            throw notADuration(text);
+        }
+        return duration;
+    }
+
+    /** Like {@link #parse}, for the option of a command: a number without a unit is seconds. */
+    public static Duration parseOption(String text) {
+        return parse(text.matches("[0-9]+") ? text + "s" : text);
+    }
+
+    /** Like {@link #parse}, but keeps microseconds ({@code 250us}) and allows over 100 years. */
+    public static Duration parseExact(String text) {
+        String parts = text.strip();
+        if (parts.equals("0")) {
+            return Duration.ZERO;
+        }
+        Duration sum = Duration.ZERO;
+        Matcher part = PART.matcher(parts);
         try {
-            long ms = 0;
-            Matcher part = PART.matcher(text);
             while (part.find()) {
-                long count = Long.parseLong(part.group(1));
-                ms = Math.addExact(ms, Math.multiplyExact(count, unitMs(part.group(2))));
+                sum = sum.plus(unit(part.group(2)).multipliedBy(Long.parseLong(part.group(1))));
+                if (part.end() == parts.length()) {
+                    return sum;
+                }
             }
-            return bounded(text, ms);
         } catch (ArithmeticException tooLong) {
             throw new IllegalArgumentException(Names.quoted(text) + " is too long", tooLong);
         }
+        throw notADuration(text);
     }
 
-    /** Returns the exact form in milliseconds precision, which {@link #parse} accepts. */
+    /** Returns the exact form in milliseconds precision, such as {@code 1m30s}. */
     public static String format(Duration duration) {
         long ms = duration.toMillis();
         StringBuilder out = new StringBuilder();
-        for (String unit : UNITS) {
-            long count = ms / unitMs(unit);
-            if (count > 0) {
-                out.append(count).append(unit);
-                ms -= count * unitMs(unit);
+        for (String name : WRITTEN_UNITS) {
+            long unitMs = unit(name).toMillis();
+            if (ms >= unitMs) {
+                out.append(ms / unitMs).append(name);
+                ms %= unitMs;
             }
         }
         return out.isEmpty() ? "0s" : out.toString();
     }
 
-    private static Duration bounded(String text, long ms) {
-        if (ms > LONGEST.toMillis()) {
-            throw new IllegalArgumentException(Names.quoted(text) + " is longer than 100 years");
+    /** Returns the duration in the largest unit that divides it, such as {@code 90s}. */
+    public static String formatInOneUnit(Duration duration) {
+        long ms = duration.toMillis();
+        for (String name : WRITTEN_UNITS) {
+            long unitMs = unit(name).toMillis();
+            if (ms >= unitMs && ms % unitMs == 0) {
+                return ms / unitMs + name;
+            }
         }
-        return Duration.ofMillis(ms);
+        return ms + "ms";
     }
 
-    private static long unitMs(String unit) {
-        return switch (unit) {
-            case "ms" -> 1;
-            case "s" -> 1_000;
-            case "m" -> 60_000;
-            case "h" -> 3_600_000;
-            case "d" -> 86_400_000;
-            case "w" -> 604_800_000;
-            default -> throw new IllegalArgumentException("unknown unit " + unit);
+    private static Duration unit(String name) {
+        return switch (name.toLowerCase(Locale.ROOT)) {
+            case "us" -> Duration.ofNanos(1_000);
+            case "ms" -> Duration.ofMillis(1);
+            case "s" -> Duration.ofSeconds(1);
+            case "m" -> Duration.ofMinutes(1);
+            case "h" -> Duration.ofHours(1);
+            case "d" -> Duration.ofDays(1);
+            case "w" -> Duration.ofDays(7);
+            default -> throw new IllegalArgumentException("unknown unit " + name);
         };
+    }
+
+    private static IllegalArgumentException notADuration(String text) {
+        return new IllegalArgumentException(
+                Names.quoted(text) + " is not a duration; write it as 7d, 1h30m, 30s or 250ms");
     }
 }

@@ -20,6 +20,9 @@ class TextFormsTest {
         "100MB, 100000000B",
         "1024gib, 1TiB",
         "1PiB, 1PiB",
+        "64K, 64000B",
+        "64Ki, 64KiB",
+        "' 2  mib ', 2MiB",
         "1536MiB, 1536MiB"
     })
     void sizesAreReadAndWritten(String text, String written) {
@@ -37,6 +40,7 @@ class TextFormsTest {
                 "9223372036854775808",
                 "99999PiB",
                 "1XiB",
+                "10m",
                 "1\u0000"
             })
     void whatIsNoSizeIsRefused(String text) {
@@ -52,6 +56,10 @@ class TextFormsTest {
         "250ms, 250ms",
         "2w, 14d",
         "0s, 0s",
+        "0, 0s",
+        "' 1 d ', 1d",
+        "5MS, 5ms",
+        "2000us, 2ms",
         "1500ms, 1s500ms"
     })
     void durationsAreReadAndWritten(String text, String written) {
@@ -59,9 +67,33 @@ class TextFormsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "-5s", "1y", "1 d", "999999999999999999d", "36526d", "d"})
+    @ValueSource(
+            strings = {
+                "",
+                "5",
+                "-5s",
+                "1y",
+                "6M",
+                "500us",
+                "1h30",
+                "999999999999999999d",
+                "36526d",
+                "d"
+            })
     void whatIsNoDurationIsRefused(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> DurationText.parse(text));
+    }
+
+    @Test
+    void aBareNumberInAnOptionIsSeconds() {
+        assertThat(DurationText.parseOption("90")).isEqualTo(Duration.ofSeconds(90));
+        assertThat(DurationText.parseOption("90m")).isEqualTo(Duration.ofMinutes(90));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0ms", "1ms", "1500ms", "90s", "5m", "2h", "7d"})
+    void durationsInOneUnitReadBack(String text) {
+        assertThat(DurationText.formatInOneUnit(DurationText.parse(text))).isEqualTo(text);
     }
 
     @Test

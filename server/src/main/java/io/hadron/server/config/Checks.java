@@ -1,5 +1,7 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.DurationText;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
@@ -30,15 +32,15 @@ final class Checks {
 
     static void range(String name, Duration value, String low, String high) {
         that(
-                value.compareTo(Durations.parse(low)) >= 0
-                        && value.compareTo(Durations.parse(high)) <= 0,
+                value.compareTo(DurationText.parse(low)) >= 0
+                        && value.compareTo(DurationText.parse(high)) <= 0,
                 name
                         + " must be between "
                         + low
                         + " and "
                         + high
                         + ", not "
-                        + Durations.print(value));
+                        + DurationText.formatInOneUnit(value));
     }
 
     static void port(String name, int port) {

@@ -1,6 +1,6 @@
 package io.hadron.server.config;
 
-import java.util.ArrayList;
+import io.hadron.core.model.Spelling;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,44 +59,9 @@ final class KnownSettings {
     }
 
     private static String hint(String given, Set<String> candidates) {
-        List<String> best = new ArrayList<>();
-        int bestDistance = Math.max(2, given.length() / 3) + 1;
-        for (String candidate : candidates) {
-            int distance = distance(given, candidate, bestDistance);
-            if (distance < bestDistance) {
-                bestDistance = distance;
-                best.clear();
-            }
-            if (distance == bestDistance && best.size() < 2) {
-                best.add(candidate);
-            }
-        }
-        return best.isEmpty() || bestDistance > Math.max(2, given.length() / 3)
+        List<String> best = Spelling.bestWithin(Math.max(2, given.length() / 3), given, candidates);
+        return best.isEmpty()
                 ? "; there are " + String.join(", ", candidates)
-                : "; did you mean " + String.join(" or ", best) + "?";
-    }
-
-    /** Edits between two words without regard to case, or more than {@code limit}. */
-    private static int distance(String left, String right, int limit) {
-        if (Math.abs(left.length() - right.length()) > limit) {
-            return limit + 1;
-        }
-        int[] row = new int[right.length() + 1];
-        for (int j = 0; j < row.length; j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= left.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j < row.length; j++) {
-                boolean same =
-                        Character.toLowerCase(left.charAt(i - 1))
-                                == Character.toLowerCase(right.charAt(j - 1));
-                int replaced = diagonal + (same ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[right.length()];
+                : "; did you mean " + String.join(" or ", best.stream().limit(2).toList()) + "?";
     }
 }

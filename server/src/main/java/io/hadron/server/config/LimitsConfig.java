@@ -1,5 +1,7 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
+
 /** Limits for clients. All are checked before memory is allocated. */
 public record LimitsConfig(
         @Setting(
@@ -50,7 +52,7 @@ public record LimitsConfig(
         @Setting(value = "4096", doc = "Unanswered requests on one connection.") int maxRequests,
         @Setting(value = "4096", doc = "Open readers and subscriptions on one connection.")
                 int maxChannels) {
-    private static final DataSize ROOM = DataSize.ofKiB(64);
+    private static final DataSize ROOM = DataSize.ofKib(64);
 
     public LimitsConfig {
         Checks.range("limits.maxRecord", maxRecord, "1KiB", "100MiB");

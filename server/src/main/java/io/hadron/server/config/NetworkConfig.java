@@ -1,5 +1,6 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
 import java.time.Duration;
 
 /** Threads, buffers and timeouts of client connections. */

@@ -1,5 +1,6 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
 import java.time.Duration;
 
 /** The network between the nodes of a cluster, on which logs are replicated. */

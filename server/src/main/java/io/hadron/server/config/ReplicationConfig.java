@@ -1,5 +1,6 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
 import java.time.Duration;
 
 /** The pace at which replicas that are behind catch up. */
@@ -28,7 +29,7 @@ public record ReplicationConfig(
                 Duration catchUpPatience) {
     public ReplicationConfig {
         Checks.that(
-                catchUpRate.bytes() == 0 || catchUpRate.compareTo(DataSize.ofMiB(1)) >= 0,
+                catchUpRate.bytes() == 0 || catchUpRate.compareTo(DataSize.ofMib(1)) >= 0,
                 "replication.catchUpRate must be 0B or at least 1MiB, it is " + catchUpRate);
         Checks.range("replication.catchUpFloor", catchUpFloor, "1MiB", "16GiB");
         Checks.range("replication.catchUpPatience", catchUpPatience, "1ms", "1m");

@@ -1,5 +1,7 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
+
 /** All settings of one node. Relations between sections are checked here. */
 public record ServerConfig(
         @Section("The node's name, data directory and properties.") NodeConfig node,
@@ -16,9 +18,9 @@ public record ServerConfig(
         @Section("Threads, buffers and timeouts of client connections.") NetworkConfig network,
         @Section("Log messages.") LogConfig log) {
     /** Direct memory left for batches that are read from disk. */
-    private static final DataSize ROOM_FOR_READS = DataSize.ofMiB(64);
+    private static final DataSize ROOM_FOR_READS = DataSize.ofMib(64);
 
-    private static final DataSize LEAST_ROOM_FOR_ARRIVALS = DataSize.ofMiB(32);
+    private static final DataSize LEAST_ROOM_FOR_ARRIVALS = DataSize.ofMib(32);
 
     public ServerConfig {
         DataSize needed = limits.inbound().plus(shards.tailCache()).plus(ROOM_FOR_READS);

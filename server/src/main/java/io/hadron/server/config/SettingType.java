@@ -1,5 +1,7 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.DurationText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,10 +29,10 @@ final class SettingType {
             return parseBoolean(text);
         }
         if (type == Duration.class) {
-            return Durations.parse(text);
+            return parseDuration(text);
         }
         if (type == DataSize.class) {
-            return DataSize.parse(text);
+            return parseSize(text);
         }
         if (type == Path.class) {
             return parsePath(text);
@@ -59,6 +61,27 @@ final class SettingType {
             return "true or false";
         }
         return type.isEnum() ? choices(type) : "text";
+    }
+
+    private static Object parseDuration(String text) {
+        try {
+            return DurationText.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "not a duration: write for example 250ms, 5s, 10m, 2h or 7d", e);
+        }
+    }
+
+    private static Object parseSize(String text) {
+        try {
+            return DataSize.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    e.getCause() instanceof ArithmeticException
+                            ? "larger than any disk"
+                            : "not a size: write for example 64KiB, 8MiB or 10GiB",
+                    e);
+        }
     }
 
     private static Object parseInt(String text) {

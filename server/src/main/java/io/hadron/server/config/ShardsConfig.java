@@ -1,5 +1,7 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.DurationText;
 import java.time.Duration;
 
 /** The threads that own partitions, and their memory. */
@@ -20,7 +22,7 @@ public record ShardsConfig(
         Checks.that(
                 hangTimeout.isZero() || hangTimeout.compareTo(Duration.ofSeconds(1)) >= 0,
                 "shards.hangTimeout must be 0s or at least 1s, it is "
-                        + Durations.print(hangTimeout));
+                        + DurationText.formatInOneUnit(hangTimeout));
         Checks.range("shards.hangTimeout", hangTimeout, "0s", "1d");
     }
 

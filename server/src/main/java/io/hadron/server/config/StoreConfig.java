@@ -1,5 +1,6 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.DataSize;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StorageLimits;
 import io.hadron.storage.StorageMemory;
@@ -69,7 +70,7 @@ public record StoreConfig(
         Checks.range("storage.spacePoll", spacePoll, "10ms", "1m");
         Checks.range("storage.retentionInterval", retentionInterval, "10ms", "1d");
         Checks.that(
-                scrubRate.bytes() == 0 || scrubRate.compareTo(DataSize.ofKiB(64)) >= 0,
+                scrubRate.bytes() == 0 || scrubRate.compareTo(DataSize.ofKib(64)) >= 0,
                 "storage.scrubRate must be 0B or at least 64KiB, it is " + scrubRate);
         Checks.range("storage.scrubInterval", scrubInterval, "100ms", "365d");
     }

@@ -3,14 +3,14 @@ package io.hadron.server.node;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.machine.HeapNeed;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.NodeId;
-import io.hadron.server.config.DataSize;
 import java.lang.management.ManagementFactory;
 
 /** Compares the memory limits of the JVM with the needs of the node. */
 final class JvmMemory {
     /** The default of limits.directMemory. Up to this value the JVM's own limit is accepted. */
-    private static final DataSize USUAL = DataSize.ofMiB(640);
+    private static final DataSize USUAL = DataSize.ofMib(640);
 
     private JvmMemory() {}
 
@@ -24,7 +24,7 @@ final class JvmMemory {
             throw new NodeStartException(
                     "limits.directMemory is " + directMemory + ", but the JVM allows only " + given,
                     "Set HADRON_JVM_OPTS=-XX:MaxDirectMemorySize="
-                            + (directMemory.plus(DataSize.ofMiB(64)).bytes() >> 20)
+                            + (directMemory.plus(DataSize.ofMib(64)).bytes() >> 20)
                             + "m (in the image _JAVA_OPTIONS), or lower limits.directMemory.");
         }
     }

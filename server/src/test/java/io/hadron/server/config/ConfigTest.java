@@ -273,18 +273,14 @@ class ConfigTest {
     }
 
     @Test
-    void sizesAndDurationsPrintAsTheyAreRead() {
-        for (String text : List.of("0B", "1B", "1KiB", "10304KiB", "8MiB", "3GiB", "2TiB")) {
-            assertThat(DataSize.parse(text)).hasToString(text);
-        }
-        assertThat(DataSize.parse("5MB").bytes()).isEqualTo(5_000_000);
-        for (String text : List.of("0ms", "1ms", "1500ms", "90s", "5m", "2h", "7d")) {
-            assertThat(Durations.print(Durations.parse(text))).isEqualTo(text);
-        }
-        for (String text : List.of("", "-1", "1.5GiB", "1XB", "999999999TiB", "1 2")) {
-            assertThatThrownBy(() -> DataSize.parse(text))
-                    .isInstanceOf(IllegalArgumentException.class);
-        }
+    void wrongSizesAndDurationsAreExplained() {
+        assertThat(
+                        problems(
+                                "shards: {tailCache: 1.5GiB}\nstorage: {reserve: 999999999TiB}\npeer: {heartbeat: 1m30s}"))
+                .containsExactly(
+                        "t:1: shards.tailCache: \"1.5GiB\" is not a size: write for example 64KiB, 8MiB or 10GiB",
+                        "t:2: storage.reserve: \"999999999TiB\" is larger than any disk",
+                        "t:3: peer.heartbeat must be between 10ms and 1m, not 90s");
     }
 
     private static List<String> problems(String yaml) {
@@ -425,6 +421,5 @@ class ConfigTest {
                 .containsExactly("t:3: a second document begins here: all settings must be in one");
         assertThat(problems("listen:\u00a0\n  port: 1\n").getFirst())
                 .contains("line 1 holds a space that YAML does not accept (U+00A0)");
-        assertThat(Durations.parse("1h30m")).isEqualTo(Duration.ofMinutes(90));
     }
 }
