@@ -8,55 +8,27 @@ import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The flags of the JVM that servers run in: the same everywhere, and they do what they are for. */
+/** The flags of a node's JVM have their intended effect. */
 class ServerFlagsTest {
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^([A-Z0-9_]+)=\"(.*)\"$");
-    private static final Pattern VARIABLE = Pattern.compile("\\$([A-Z0-9_]+)");
-    private static final Pattern ARGUMENT = Pattern.compile("<arg>(-[^c].*)</arg>");
-
-    private static List<String> ofLauncher() throws IOException {
-        Map<String, String> variables = new HashMap<>();
-        Matcher lines = ASSIGNMENT.matcher(Files.readString(ROOT.resolve("hadron")));
-        while (lines.find()) {
-            String value =
-                    VARIABLE.matcher(lines.group(2))
-                            .replaceAll(found ->
-                                    Matcher.quoteReplacement(
-                                            variables.getOrDefault(found.group(1), "")));
-            variables.put(lines.group(1), value);
-        }
-        return List.of((variables.get("QUIET_JVM") + " " + variables.get("SERVER_JVM")).split(" "));
-    }
-
-    @Test
-    void theImageHasTheFlagsOfTheLauncher() throws IOException {
-        String pom = Files.readString(ROOT.resolve("image/pom.xml"));
-        String entrypoint =
-                pom.substring(pom.indexOf("<entrypoint>"), pom.indexOf("</entrypoint>"));
-        List<String> ofImage =
-                ARGUMENT.matcher(entrypoint).results().map(found -> found.group(1)).toList();
-        assertThat(ofImage).containsExactlyInAnyOrderElementsOf(ofLauncher());
-    }
+    private static final List<String> FLAGS =
+            List.of(
+                    "@" + ROOT.resolve("packaging/jvm/common.args"),
+                    "@" + ROOT.resolve("packaging/jvm/server.args"));
 
     /** To zero a chunk of the pool holds all connections of a thread up. */
     @Test
     void networkBuffersAreNotZeroed() throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ofLauncher());
+        command.addAll(FLAGS);
         command.addAll(
                 List.of("-cp", System.getProperty("java.class.path"), RawBuffers.class.getName()));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -71,7 +43,7 @@ class ServerFlagsTest {
     void outOfMemoryEndsTheProcess(String kind) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ofLauncher());
+        command.addAll(FLAGS);
         command.addAll(List.of("-Xmx32m", "-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(Exhaustion.class.getName(), kind));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

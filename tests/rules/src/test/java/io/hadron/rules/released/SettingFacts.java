@@ -30,7 +30,14 @@ final class SettingFacts {
                 facts.add("variable/" + row.variable());
             }
         }
-        for (String place : List.of("hadron", "docker", "cli/src/main", "server/src/main")) {
+        for (String place :
+                List.of(
+                        "hadron",
+                        "packaging/launcher",
+                        "packaging/clone",
+                        "docker",
+                        "cli/src/main",
+                        "server/src/main")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(place))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     addVariables(facts, Files.readString(file));

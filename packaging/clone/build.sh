@@ -1,0 +1,101 @@
+# shellcheck shell=sh
+# Builds a clone with Maven when its sources have changed.
+
+need_maven() {
+    command -v mvn >/dev/null 2>&1 && return 0
+    say "hadron: needs Maven 3.8 or newer to build, and there is no mvn on the PATH. Install it, for example:"
+    say "    apt-get install maven     (Debian, Ubuntu)"
+    say "    brew install maven        (macOS)"
+    say "    sdk install maven         (https://sdkman.io)"
+    exit 1
+}
+
+maven() {
+    jvm_flags
+    MAVEN_OPTS="$jvm -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -Dstyle.color=never -f "$ROOT/pom.xml" "$@"
+}
+
+# find_in_modules PATH EXPRESSION...: runs find on PATH of every module of the build, at any depth.
+find_in_modules() {
+    below=$1; shift
+    modules=$(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$ROOT/pom.xml")
+    for module in $modules; do set -- "$ROOT/$module/$below" "$@"; done
+    find "$@" 2>/dev/null
+}
+
+# Directories count too: their time changes when a file in them is removed.
+is_stale() {
+    [ -f "$DIST/.built" ] || return 0
+    newer=$(find_in_modules pom.xml "$ROOT/pom.xml" "$PARTS/jvm" -newer "$DIST/.built"; find_in_modules src/main -newer "$DIST/.built")
+    [ -n "$newer" ]
+}
+
+# One build at a time; the lock of a launcher that died is taken over.
+lock_build() {
+    lock=$TARGET/build.lock
+    mkdir -p "$TARGET" || exit 1
+    waited=0
+    until mkdir "$lock" 2>/dev/null; do
+        owner=$(cat "$lock/pid" 2>/dev/null)
+        # A lock without an owner for long belongs to one that died between two lines.
+        if [ -n "$owner" ]; then kill -0 "$owner" 2>/dev/null || rm -rf "$lock"
+        elif [ $waited -ge 5 ]; then rm -rf "$lock"; fi
+        waited=$((waited + 1))
+        sleep 1
+    done
+    echo $$ > "$lock/pid"
+    trap 'rm -rf "$lock"' EXIT
+    trap 'exit 130' INT
+    trap 'exit 143' TERM HUP
+}
+
+unlock_build() {
+    rm -rf "$lock"
+    trap - EXIT INT TERM HUP
+}
+
+compile() {
+    {
+        maven -T 1C -Dmaven.test.skip=true -Denforcer.skip=true \
+            -pl cli,bench,tests/simulation,tests/harness -am package < /dev/null 2>&1
+        echo $? > "$TARGET/build.status"
+    } | tee "$TARGET/build.log" | while read -r _ verb project module _ count; do
+        [ "$verb $project" != "Building Hadron" ] || [ -z "$count" ] || say "  $count $module"
+    done
+    [ "$(cat "$TARGET/build.status")" = 0 ]
+}
+
+# Fails when there was nothing to clear.
+clear_classes() {
+    [ -d "$ROOT/proto/target/classes" ] || return 1
+    for made in classes generated-sources protobuf-maven-plugin; do find_in_modules "target/$made" -prune -exec rm -rf {} +; done
+    return 0
+}
+
+build() {
+    if [ "${HADRON_NO_BUILD:-}" = 1 ]; then
+        [ -d "$LIB" ] || die "nothing is built yet; run again without HADRON_NO_BUILD"
+        return 0
+    fi
+    is_stale || return 0
+    need_maven
+    lock_build
+    if is_stale; then
+        if [ -f "$DIST/.built" ]; then say "building Hadron (sources changed) ..."
+        else say "building Hadron (first use, one to three minutes) ..."; fi
+        touch "$TARGET/build.started"
+        # What an older version left behind can break a build: a failed one gets a second chance from scratch.
+        compile || { clear_classes && compile; } || {
+            tail -n 40 "$TARGET/build.log" >&2
+            die "the build failed; the whole log is in $TARGET/build.log"
+        }
+        "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$ROOT/packaging/StackMaps.java" "$LIB/picocli.jar" >> "$TARGET/build.log" 2>&1 ||
+            say "hadron: commands will start more slowly; see $TARGET/build.log"
+        rm -rf "$CACHES"
+        mv "$TARGET/build.started" "$DIST/.built"
+        unlock_build
+        train_later cli server
+        return 0
+    fi
+    unlock_build
+}

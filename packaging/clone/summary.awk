@@ -1,0 +1,37 @@
+# Sums up the XML reports of Surefire, and exits with the verdict.
+# Variables: status (the exit code of Maven), lane, seconds.
+
+function text(name) {
+    return match($0, " " name "=\"[^\"]*\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : ""
+}
+/<testsuite / {
+    tests += text("tests"); errors += text("errors"); failures += text("failures"); skipped += text("skipped")
+    time = text("time"); gsub(/,/, "", time); took[text("name")] += time
+}
+/<testcase / { test = text("classname") "." text("name") }
+/^ *<(failure|error)[ >]/ { if (test != "") failed[++n] = test; test = "" }
+/^ *<skipped[ >\/]/ { if (test != "") left[++m] = test (text("message") == "" ? "" : ": " text("message")); test = "" }
+END {
+    bad = errors + failures
+    print "\nThe slowest classes:"
+    for (i = 1; i <= 10; i++) {
+        slowest = ""
+        for (name in took) if (slowest == "" || took[name] > took[slowest]) slowest = name
+        if (slowest == "") break
+        printf "%6.0f s  %s\n", took[slowest], slowest
+        delete took[slowest]
+    }
+    printf "%s took %d min %d s.\n\n", lane == "" ? "The run" : "The quick lane (--all adds the slow tests)", seconds / 60, seconds % 60
+    for (i = 1; i <= m; i++) {
+        gsub(/&quot;/, "\"", left[i]); gsub(/&lt;/, "<", left[i]); gsub(/&gt;/, ">", left[i]); gsub(/&amp;/, "\\&", left[i])
+        print "SKIPPED " left[i]
+    }
+    for (i = 1; i <= n; i++) {
+        gsub(/&quot;/, "\"", failed[i]); gsub(/&lt;/, "<", failed[i]); gsub(/&gt;/, ">", failed[i]); gsub(/&amp;/, "\\&", failed[i])
+        print "FAILED " failed[i]
+    }
+    if (status != 0 && bad == 0) print "BUILD FAILED; see the messages above"
+    printf "Tests run: %d, Failures: %d, Errors: %d, Skipped: %d\n", tests, failures, errors, skipped
+    printf "%d passed, %d failed, %d skipped\n", tests - bad - skipped, bad, skipped
+    exit status != 0 ? status : bad > 0
+}

@@ -1,0 +1,97 @@
+# shellcheck shell=sh
+# The test lanes and the linters of ./hadron test.
+
+# Containers are removed by the harness itself; inside of one, the engine's ports are on this host.
+container_settings() {
+    TESTCONTAINERS_RYUK_DISABLED=${TESTCONTAINERS_RYUK_DISABLED:-true}; export TESTCONTAINERS_RYUK_DISABLED
+    [ -f /.dockerenv ] && TESTCONTAINERS_HOST_OVERRIDE=${TESTCONTAINERS_HOST_OVERRIDE:-localhost} && export TESTCONTAINERS_HOST_OVERRIDE
+    return 0
+}
+
+# The last of what each class with a failed test wrote.
+show_output_of_failed() {
+    find_in_modules target -name 'TEST-*.xml' -path '*-reports*' -newer "$TARGET/test.started" 2>/dev/null |
+        while read -r report; do
+            grep -q '<failure[ >]\|<error[ >]' "$report" || continue
+            written=$(dirname "$report")/$(basename "$report" .xml | sed 's/^TEST-//')-output.txt
+            [ -s "$written" ] || continue
+            printf '\n--- the end of %s\n' "$written"
+            tail -n 80 "$written"
+        done
+}
+
+# The head, up to the stacks, of what JVMs wrote when they crashed: those of the tests, and those that tests started.
+show_crash_reports() {
+    find_in_modules . -maxdepth 2 -name 'hs_err_pid*.log' -newer "$TARGET/test.started" 2>/dev/null |
+        while read -r report; do
+            printf '\n--- the head of %s\n' "$report"
+            sed -e '/^siginfo:/q' -e '/^#* *$/d' "$report" | head -n 60
+        done
+}
+
+# What a test process printed last, as native code does before it aborts: what tests print goes to files.
+show_last_output() {
+    printf '\n--- the last output of test processes that died\n'
+    awk '/^\[INFO\] Running / { said = "" }
+        /^[^\[]/ { said = said $0 "\n" }
+        /The forked VM terminated/ { printf "%s", said; said = "" }' "$TARGET/test.log" | tail -n 40
+    find_in_modules target -name '*.dumpstream' -newer "$TARGET/test.started" 2>/dev/null |
+        while read -r printed; do
+            printf '\n--- the end of %s\n' "$printed"
+            sed -e '/^# Created at/d' -e '/^$/d' -e "s/^Corrupted channel by .* Stream '\(.*\)'\.\$/\1/" "$printed" | tail -n 40
+        done
+}
+
+run_linters() {
+    say "formatting and checking the modules that changed (all of them take several minutes) ..."
+    maven -q -T 2 -fae -Plint test-compile "$@" < /dev/null
+}
+
+# run_tests [--all] [options of Maven]
+run_tests() {
+    lane=-Pquick
+    for word in "$@"; do
+        shift
+        case $word in
+            --all) lane= ;;
+            # A test that is named runs even if it is slow.
+            -Dtest=*) lane=; set -- "$@" "$word" ;;
+            *) set -- "$@" "$word" ;;
+        esac
+    done
+    begun=$(date +%s)
+    container_settings
+    lock_build
+    touch "$TARGET/test.started"
+    java17=
+    if [ "${HADRON_TEST_JAVA17:-}" = 1 ]; then
+        scan_jdks 17
+        [ -n "$found" ] && jdk_major "$found" && [ "$major" -eq 17 ] && java17="-Pjava17 -Djava17.home=$found"
+    fi
+    # Maven goes on after a failure, so that one broken module does not hide the state of the others; the verdict
+    # is made below. Only warnings are logged, and what the test runs themselves report.
+    {
+        # shellcheck disable=SC2086
+        maven -T 2 -fae -Dmaven.test.failure.ignore=true -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
+            -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info \
+            -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.failsafe=info \
+            -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugins.dependency=error \
+            -Dorg.slf4j.simpleLogger.log.org.apache.maven.lifecycle.internal.builder.BuilderCommon=error \
+            $lane $java17 verify "$@" 2>&1 < /dev/null
+        echo $? > "$TARGET/test.status"
+    } | tee "$TARGET/test.log"
+    status=$(cat "$TARGET/test.status")
+    # A test process that died is no failed test: it is missing from the reports and must not pass.
+    grep -q 'The forked VM terminated\|error in the forked process\|There was a timeout\|Error occurred in starting fork' \
+        "$TARGET/test.log" && {
+        [ "$status" -ne 0 ] || status=1
+        show_last_output
+    }
+    show_crash_reports
+    show_output_of_failed
+    find_in_modules target -name 'TEST-*.xml' -path '*-reports*' -newer "$TARGET/test.started" -exec cat {} + 2>/dev/null |
+        LC_ALL=C awk -v status="$status" -v lane="$lane" -v seconds=$(($(date +%s) - begun)) -f "$PARTS/clone/summary.awk"
+    status=$?
+    unlock_build
+    exit $status
+}

@@ -1,0 +1,158 @@
+package io.hadron.rules;
+
+import static io.hadron.rules.Project.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs both launchers in folders of their own, with a fake Java that prints its arguments. */
+class LauncherTest {
+    private static final String JAVA = "locale charmap; printf '%s\\n' \"$@\"";
+
+    private final Map<String, String> variables = new HashMap<>();
+    private Path folder;
+    private Path clone;
+    private Path installed;
+
+    private record Outcome(int exitCode, List<String> lines) {}
+
+    @BeforeEach
+    void layOut(@TempDir Path temporary) throws IOException {
+        folder = temporary.toRealPath();
+        clone = folder.resolve("my sources");
+        write(clone.resolve("pom.xml"), "<module>tests/nested</module>\n");
+        write(clone.resolve("cli/target/dist/aot/cli-25.aot"), "");
+        write(clone.resolve("cli/target/dist/lib/hadron.jar"), "");
+        Files.copy(ROOT.resolve("hadron"), clone.resolve("hadron"));
+        Files.createSymbolicLink(clone.resolve("packaging"), ROOT.resolve("packaging"));
+
+        installed = folder.resolve("my tools");
+        write(installed.resolve("BUILD"), "1\n");
+        write(installed.resolve("lib/hadron.jar"), "");
+        program(installed.resolve("runtime/bin/java"), JAVA);
+        Files.copy(ROOT.resolve("packaging/hadron"), installed.resolve("hadron"));
+        for (String part : List.of("launcher", "jvm")) {
+            Files.createSymbolicLink(installed.resolve(part), ROOT.resolve("packaging/" + part));
+        }
+
+        Path jdk = folder.resolve("a jdk");
+        write(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\r\n");
+        program(jdk.resolve("bin/java"), JAVA);
+        program(jdk.resolve("bin/javac"), "");
+        variables.put("HADRON_JAVA_HOME", jdk.toString());
+        variables.put("HADRON_NO_BUILD", "1");
+        variables.put("HADRON_NO_AOT", "1");
+        variables.put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+    }
+
+    @Test
+    void aFolderMayHaveASpaceInItsName() throws Exception {
+        variables.remove("HADRON_NO_AOT");
+        assertThat(run(clone, "get", "a b").lines())
+                .contains("-XX:AOTCache=" + clone + "/cli/target/dist/aot/cli-25.aot")
+                .contains("-Dhadron.home=" + clone)
+                .contains(clone + "/cli/target/dist/lib/hadron.jar")
+                .endsWith("io.hadron.cli.HadronCli", "get", "a b");
+    }
+
+    @Test
+    void withoutALocaleJavaStillReadsUtf8() throws Exception {
+        variables.put("LC_ALL", "C");
+        assertThat(run(clone, "pub", "Zürich").lines()).startsWith("UTF-8").endsWith("Zürich");
+        variables.put("LC_ALL", "xx_XX.UTF-8");
+        assertThat(run(installed, "get").lines()).contains("UTF-8");
+    }
+
+    @Test
+    void bothLaunchersPassTheFlagsOfANodeBeforeThoseOfTheUser() throws Exception {
+        variables.put("HADRON_JVM_OPTS", "-XX:MaxDirectMemorySize=2g");
+        List<String> flags =
+                new ArrayList<>(Files.readAllLines(installed.resolve("jvm/common.args")));
+        flags.addAll(Files.readAllLines(installed.resolve("jvm/server.args")));
+        flags.removeIf(line -> !line.startsWith("-"));
+        flags.addAll(List.of("-Xmx1g", "-XX:MaxDirectMemorySize=2g"));
+        for (Path home : List.of(clone, installed)) {
+            assertThat(run(home, "server", "start").lines())
+                    .containsSequence(flags)
+                    .endsWith("io.hadron.server.ServerMain", "start");
+        }
+    }
+
+    @Test
+    void theInstalledLauncherSendsDevelopersToAClone() throws Exception {
+        assertThat(run(installed, "test"))
+                .isEqualTo(
+                        new Outcome(
+                                2,
+                                List.of(
+                                        "hadron: test needs a clone of the sources; run ./hadron test there")));
+    }
+
+    /** Maven is told to ignore failures, so the reports alone decide. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theTestsOfANestedModuleDecideTheLane(int failures) throws Exception {
+        program(folder.resolve("bin/mvn"), "");
+        writeLater(
+                clone.resolve("tests/nested/target/surefire-reports/TEST-Nested.xml"),
+                "<testsuite name=\"Nested\" tests=\"3\" failures=\"" + failures + "\">\n");
+        Outcome outcome = run(clone, "test");
+        assertThat(outcome.exitCode()).isEqualTo(failures);
+        assertThat(outcome.lines())
+                .endsWith((3 - failures) + " passed, " + failures + " failed, 0 skipped");
+    }
+
+    @Test
+    void aChangeInANestedModuleStartsABuild() throws Exception {
+        String building = "building Hadron (sources changed) ...";
+        variables.remove("HADRON_NO_BUILD");
+        program(folder.resolve("bin/mvn"), "");
+        write(clone.resolve("cli/target/dist/.built"), "");
+        assertThat(run(clone, "get").lines()).doesNotContain(building);
+        writeLater(clone.resolve("tests/nested/src/main/New.java"), "");
+        assertThat(run(clone, "get").lines()).contains(building);
+    }
+
+    private Outcome run(Path home, String... arguments) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of("/bin/sh", home.resolve("hadron").toString()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().putAll(variables);
+        Process process = builder.start();
+        List<String> lines = process.inputReader(StandardCharsets.UTF_8).lines().toList();
+        return new Outcome(process.waitFor(), lines);
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+
+    /** The launcher compares the times of files, and these can be equal within a clock tick. */
+    private static void writeLater(Path file, String text) throws IOException {
+        write(file, text);
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
+    }
+
+    private static void program(Path file, String script) throws IOException {
+        write(file, "#!/bin/sh\n" + script + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+    }
+}
