@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
             TopicsCommand.class,
             CompareCommand.class,
             JmhCommand.class,
-            LoadsCommand.class,
+            LoadProcessCommand.class,
         })
 public final class BenchMain {
     private BenchMain() {}

@@ -51,7 +51,7 @@ final class OutputOptions {
             out.println(marker.line());
             out.flush();
             try {
-                var _ = LoadsCommand.readLine(System.in);
+                var _ = LoadProcessCommand.readLine(System.in);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

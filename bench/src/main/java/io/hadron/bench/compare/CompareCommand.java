@@ -148,7 +148,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     private Report compare(Path home, Path script, Comparison.Settings settings) {
         List<Session> sessions = sessions();
-        Machine machine = Machine.look(settings.work());
+        HostInfo host = HostInfo.look(settings.work());
         KafkaLauncher kafka = skip == Side.KAFKA ? null : KafkaLauncher.resolve(home, nodes);
         List<Launcher> launchers = new ArrayList<>();
         if (skip != Side.HADRON) {
@@ -190,7 +190,7 @@ public final class CompareCommand implements Callable<Integer> {
                 "./hadron bench "
                         + String.join(
                                 " ", spec.root().commandLine().getParseResult().originalArgs()),
-                machine,
+                host,
                 Stream.concat(launchers.stream().map(Launcher::version), leftOut.stream()).toList(),
                 rows,
                 comparison.problems());

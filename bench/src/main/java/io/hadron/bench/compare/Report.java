@@ -18,7 +18,7 @@ import java.util.Map;
 record Report(
         Instant at,
         String command,
-        Machine machine,
+        HostInfo host,
         List<String> versions,
         List<Row> rows,
         List<String> problems) {
@@ -69,13 +69,13 @@ record Report(
                 String.format(
                         Locale.ROOT,
                         "- %s, %d cores, %,d MiB, %s, %s, Java: %s, load average before: %.1f%n%n",
-                        machine.cpu(),
-                        machine.cores(),
-                        machine.memoryMib(),
-                        machine.kernel(),
-                        machine.fileSystem(),
-                        machine.java(),
-                        machine.loadAverage()));
+                        host.cpu(),
+                        host.cores(),
+                        host.memoryMib(),
+                        host.kernel(),
+                        host.fileSystem(),
+                        host.java(),
+                        host.loadAverage()));
         List<String[]> lines = lines();
         appendMarkdown(text, lines.getFirst());
         text.append("|---|---|---:|---:|---:|---:|---|---:|---:|\n");
@@ -94,7 +94,7 @@ record Report(
         all.put("at", at.toString());
         all.put("command", command);
         all.put("versions", versions);
-        all.put("machine", machine);
+        all.put("machine", host);
         all.put("holds", holds());
         all.put("rows", rows.stream().map(Report::fields).toList());
         all.put("problems", problems);

@@ -62,8 +62,8 @@ final class WarmPages implements AutoCloseable {
             return;
         }
         try {
-            long most = Machine.freeMib();
-            for (long mib = 0; mib < most && Machine.freeMib() > LEFT_FREE_MIB; ) {
+            long most = HostInfo.freeMib();
+            for (long mib = 0; mib < most && HostInfo.freeMib() > LEFT_FREE_MIB; ) {
                 for (int i = 0; i < CHUNKS_PER_LOOK; i++) {
                     chunk.clear();
                     sparse.read(chunk);
@@ -73,7 +73,7 @@ final class WarmPages implements AutoCloseable {
                     sparse.position(0);
                 }
             }
-            if (Machine.freeMib() > LEFT_FREE_MIB + most / 2 && most > LEAST_JUDGED_MIB) {
+            if (HostInfo.freeMib() > LEFT_FREE_MIB + most / 2 && most > LEAST_JUDGED_MIB) {
                 lost = true;
                 wanted = false;
             }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** Reports show the measured values and judge them. */
 class ReportTest {
-    private static final Machine MACHINE =
-            new Machine("Some CPU", 2, 4096, "Linux 6", "ext4 on disk", "JDK 25", 0.1);
+    private static final HostInfo HOST =
+            new HostInfo("Some CPU", 2, 4096, "Linux 6", "ext4 on disk", "JDK 25", 0.1);
     private static final Row GOOD =
             new Row(
                     "fast",
@@ -110,7 +110,7 @@ class ReportTest {
         return new Report(
                 Instant.parse("2026-01-02T03:04:05Z"),
                 "./hadron bench compare",
-                MACHINE,
+                HOST,
                 List.of("Hadron 0.1", "Apache Kafka 4"),
                 rows,
                 problems);

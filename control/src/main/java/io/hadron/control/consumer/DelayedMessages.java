@@ -72,7 +72,7 @@ public record DelayedMessages(
             BatchReader records = BatchRecords.open(view, page.getNext(), end);
             while (records.next()) {
                 long offset = records.record().offset();
-                long dueMs = RecordScreen.dueMs(view, records.record());
+                long dueMs = KeyAndDelayReader.dueMs(view, records.record());
                 if (dueMs > controller.leader().wallMs() && !report.isCancelled(offset)) {
                     page.addOffsets(offset).addDueMs(dueMs);
                 }

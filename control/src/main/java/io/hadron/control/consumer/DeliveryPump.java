@@ -154,7 +154,7 @@ final class DeliveryPump {
 
     private void deliver(DeliveryPlan plan, List<StoredBatch> batches) {
         channels.learnRecordSize(batches);
-        if (leader.machine().needsKeys(plan) || RecordScreen.hasDelays(batches)) {
+        if (leader.machine().needsKeys(plan) || KeyAndDelayReader.hasDelays(batches)) {
             // Other partitions may have used the room while this one was reading.
             long first = plan.ranges().first();
             if (plan.fresh()
@@ -163,7 +163,7 @@ final class DeliveryPump {
                 leader.abandon(plan);
                 return;
             }
-            ScreenedBatches read = RecordScreen.of(plan, batches, partition.intents());
+            ScreenedBatches read = KeyAndDelayReader.read(plan, batches, partition.intents());
             screened += read.records().size();
             if (leader.screen(plan, read)) {
                 batches.forEach(batch -> batch.payload().release());

@@ -95,7 +95,8 @@ final class RecordLookup {
         if (batch.control() || !reader.next()) {
             return Found.NOTHING;
         }
-        return new Found(shown(reader.record().key()), RecordScreen.dueMs(view, reader.record()));
+        return new Found(
+                shown(reader.record().key()), KeyAndDelayReader.dueMs(view, reader.record()));
     }
 
     /** Returns the start of a key as text, or in hexadecimal if it is not printable. */

@@ -24,7 +24,7 @@ public final class Arrivals {
      *
      * @throws MalformedMessageException if the payload does not match the message
      */
-    public static Beside check(PeerMessage message, @Nullable Payload bytes)
+    public static PeerPayload check(PeerMessage message, @Nullable Payload bytes)
             throws MalformedMessageException {
         return switch (message) {
             case PeerMessage.Entries m -> batches(bytes, m.base(), m.end(), m.entryTerm());
@@ -39,12 +39,12 @@ public final class Arrivals {
                 if (bytes != null) {
                     bytes.release();
                 }
-                yield Beside.Records.NONE;
+                yield PeerPayload.Records.NONE;
             }
         };
     }
 
-    private static Beside state(@Nullable Payload bytes) throws MalformedMessageException {
+    private static PeerPayload state(@Nullable Payload bytes) throws MalformedMessageException {
         if (bytes == null) {
             throw new MalformedMessageException("the header of a state came without its payload");
         }
@@ -55,7 +55,7 @@ public final class Arrivals {
         }
     }
 
-    private static Beside batches(@Nullable Payload bytes, long base, long end, long term)
+    private static PeerPayload batches(@Nullable Payload bytes, long base, long end, long term)
             throws MalformedMessageException {
         if (bytes == null || bytes.size() == 0) {
             if (bytes != null) {
@@ -65,7 +65,7 @@ public final class Arrivals {
                 throw new MalformedMessageException(
                         "entries " + base + " to " + end + " are missing");
             }
-            return Beside.Records.NONE;
+            return PeerPayload.Records.NONE;
         }
         List<StoredBatch> batches = new ArrayList<>();
         try {
@@ -73,7 +73,7 @@ public final class Arrivals {
             if (next != end) {
                 throw new MalformedMessageException("entries end at " + next + ", not at " + end);
             }
-            return new Beside.Records(batches);
+            return new PeerPayload.Records(batches);
         } catch (MalformedMessageException e) {
             batches.forEach(batch -> batch.payload().release());
             throw e;

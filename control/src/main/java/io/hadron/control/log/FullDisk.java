@@ -27,7 +27,7 @@ final class FullDisk {
      * Returns the part of a message that a full disk takes. The leader sends omitted records again.
      * Commit and low mark still arrive, so that retention can make room.
      */
-    PeerMessage admit(PeerMessage message, Beside checked, long endOffset, long nowNanos) {
+    PeerMessage admit(PeerMessage message, PeerPayload checked, long endOffset, long nowNanos) {
         if (!(message instanceof PeerMessage.Entries e) || holdsUpTerm(e, nowNanos)) {
             return message;
         }
@@ -35,7 +35,7 @@ final class FullDisk {
             // Entries that do not fit would make the leader begin again at once.
             return new PeerMessage.CommitNotice(e.term(), e.committedEnd(), e.lowMark());
         }
-        if (!(checked instanceof Beside.Records records)
+        if (!(checked instanceof PeerPayload.Records records)
                 || records.batches().stream().allMatch(StoredBatch::control)) {
             return message;
         }

@@ -23,7 +23,7 @@ final class Incoming {
     private final PeerPort peers;
     private final Consumer<RuntimeException> tooLarge;
     private final StateAssembly assembly;
-    private Beside beside = Beside.Records.NONE;
+    private PeerPayload payload = PeerPayload.Records.NONE;
 
     /** The complete state that the current message offers. */
     private StateEntries offered = NOTHING;
@@ -45,15 +45,15 @@ final class Incoming {
     }
 
     /** Takes over the payload's references. */
-    void take(Beside checked) {
-        beside = checked;
+    void take(PeerPayload checked) {
+        payload = checked;
     }
 
     /**
      * Whether the message can be handled now. A state is handled when its last part has arrived.
      */
     boolean isComplete(NodeId from) {
-        if (!(beside instanceof Beside.StatePart part)) {
+        if (!(payload instanceof PeerPayload.StatePart part)) {
             return true;
         }
         if (isClosed) {
@@ -105,7 +105,7 @@ final class Incoming {
      * @throws RuntimeException if the batches do not match the effect
      */
     List<StoredBatch> wanted(ReplicationEffect.AppendEntries append) {
-        if (!(beside instanceof Beside.Records arrived)) {
+        if (!(payload instanceof PeerPayload.Records arrived)) {
             throw new IllegalArgumentException(
                     "the batches of these entries are missing: " + append);
         }
@@ -127,9 +127,9 @@ final class Incoming {
 
     /** Gives up ownership of the last {@code count} batches: the log owns them now. */
     void taken(int count) {
-        if (beside instanceof Beside.Records arrived) {
+        if (payload instanceof PeerPayload.Records arrived) {
             List<StoredBatch> all = arrived.batches();
-            beside = new Beside.Records(all.subList(0, all.size() - count));
+            payload = new PeerPayload.Records(all.subList(0, all.size() - count));
         }
     }
 
@@ -139,8 +139,8 @@ final class Incoming {
 
     /** Releases the batches that the log did not take. */
     void release() {
-        beside.release();
-        beside = Beside.Records.NONE;
+        payload.release();
+        payload = PeerPayload.Records.NONE;
         offered = NOTHING;
     }
 

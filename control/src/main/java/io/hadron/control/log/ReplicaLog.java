@@ -190,7 +190,7 @@ public final class ReplicaLog {
     }
 
     /** Handles a message of another replica; takes over its payload. */
-    public void received(NodeId from, PeerMessage message, Beside checked) {
+    public void received(NodeId from, PeerMessage message, PeerPayload checked) {
         incoming.take(checked);
         try {
             if (!closed && !damage.isMuteIn(message.term()) && incoming.isComplete(from)) {

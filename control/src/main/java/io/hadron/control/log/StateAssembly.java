@@ -36,7 +36,7 @@ final class StateAssembly {
         this.copies = copies;
     }
 
-    Arrival add(NodeId from, Beside.StatePart part) {
+    Arrival add(NodeId from, PeerPayload.StatePart part) {
         if (!from.equals(sender) || part.copy() != copy) {
             if (part.part() != 0) {
                 return new Arrival.Partial(0);

@@ -82,7 +82,7 @@ record StateEntries(List<Entry> entries) implements StoredState {
         return bytes.putLong(copy).flip();
     }
 
-    static Beside.StatePart decode(ByteBuffer bytes) throws MalformedMessageException {
+    static PeerPayload.StatePart decode(ByteBuffer bytes) throws MalformedMessageException {
         if (bytes.remaining() < HEAD_BYTES + Long.BYTES) {
             throw new MalformedMessageException("a state of only " + bytes.remaining() + " bytes");
         }
@@ -93,7 +93,7 @@ record StateEntries(List<Entry> entries) implements StoredState {
                     "a state with the impossible part " + part + " of " + parts + " parts");
         }
         StateEntries state = entries(bytes);
-        return new Beside.StatePart(bytes.getLong(), part, parts, state);
+        return new PeerPayload.StatePart(bytes.getLong(), part, parts, state);
     }
 
     private static StateEntries entries(ByteBuffer bytes) throws MalformedMessageException {

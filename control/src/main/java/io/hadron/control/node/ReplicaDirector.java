@@ -4,8 +4,8 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.ConsumerServices;
 import io.hadron.control.consumer.GroupDirectory;
 import io.hadron.control.log.Arrivals;
-import io.hadron.control.log.Beside;
 import io.hadron.control.log.MalformedMessageException;
+import io.hadron.control.log.PeerPayload;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
@@ -335,9 +335,9 @@ public final class ReplicaDirector implements ControllerListener {
             }
             return;
         }
-        Beside beside = Arrivals.check(message, bytes);
-        Runnable task = () -> log.received(from, message, beside);
-        if (log.isCached() && beside instanceof Beside.Records) {
+        PeerPayload payload = Arrivals.check(message, bytes);
+        Runnable task = () -> log.received(from, message, payload);
+        if (log.isCached() && payload instanceof PeerPayload.Records) {
             log.shard().executeHere(task);
         } else {
             log.shard()

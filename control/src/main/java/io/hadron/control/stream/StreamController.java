@@ -44,7 +44,7 @@ public final class StreamController implements LogListener {
     private final ReplicaLog log;
     private final PartitionHeap heap;
     private final PartitionTables tables;
-    private final EarlyCalls early;
+    private final BatchesAwaitingTerm awaitingTerm;
     private final PartitionTrims trims;
     private final Admission admission;
 
@@ -72,7 +72,9 @@ public final class StreamController implements LogListener {
         this.machine = new PartitionMachine(services.limits());
         this.admission = new Admission(this, machine, services.clock());
         this.trims = new PartitionTrims(this, services);
-        this.early = new EarlyCalls(services.early(), shard, this::isComing, admission::admit);
+        this.awaitingTerm =
+                new BatchesAwaitingTerm(
+                        services.awaitingTermBudget(), shard, this::isComing, admission::admit);
         StoredState state = StoredState.atOpening(shard.store(), group);
         long applied = ProducerState.appliedIfReadable(state);
         this.log = new ReplicaLog(group, true, applied, state, shard, services.logs(), this);
@@ -104,9 +106,9 @@ public final class StreamController implements LogListener {
     public void produce(ProduceCall call) {
         shard.checkThread();
         if (serving) {
-            early.drain();
+            awaitingTerm.drain();
             admission.admit(call);
-        } else if (!isComing() || !early.add(call)) {
+        } else if (!isComing() || !awaitingTerm.add(call)) {
             admission.admit(call);
         }
     }
@@ -226,7 +228,7 @@ public final class StreamController implements LogListener {
         endWhenServing = log.committedEnd();
         machine.startServing(log.endOffset(), services.clock().millis());
         serving = true;
-        shard.atTurnEnd(early::drain);
+        shard.atTurnEnd(awaitingTerm::drain);
         if (!intents().transactions().isEmpty()) {
             participant().watch();
         }
@@ -292,7 +294,7 @@ public final class StreamController implements LogListener {
         if (listener != null) {
             listener.stopped();
         }
-        early.drain();
+        awaitingTerm.drain();
         admission.endTerm();
         Failure failure = notServing();
         List<PartitionReader> readers = List.copyOf(waiting);
@@ -416,7 +418,7 @@ public final class StreamController implements LogListener {
             tables.checkpoint();
         }
         closed = true;
-        early.drain();
+        awaitingTerm.drain();
         log.close(reason);
         heap.close();
     }

@@ -8,7 +8,7 @@ import io.hadron.core.partition.PartitionLimits;
 /**
  * Services that all partitions of a node share.
  *
- * @param early limits the memory for batches that wait for new leaders
+ * @param awaitingTermBudget limits the memory for batches that wait for new leaders
  * @param clock used for retention and to detect idle producers
  */
 public record StreamServices(
@@ -16,6 +16,6 @@ public record StreamServices(
         LeaderHints leaders,
         PartitionLimits limits,
         TrafficObserver traffic,
-        EarlyRoom early,
+        AwaitingTermBudget awaitingTermBudget,
         StreamClock clock,
         TransactionPost post) {}

@@ -20,7 +20,7 @@ final class ReplicaNode {
     private final ClusterModel cluster;
     private final ReplicaDisk disk = new ReplicaDisk();
     private ReplicationMachine machine;
-    private List<ReplicaDisk.DiskBatch> beside = List.of();
+    private List<ReplicaDisk.DiskBatch> payload = List.of();
     private ReplicaSet knownLearners = ReplicaSet.NONE;
     private long commitSeen;
     private long session;
@@ -161,7 +161,7 @@ final class ReplicaNode {
                 return;
             }
         }
-        beside = batches;
+        payload = batches;
         PeerMessage heard = message;
         if (cluster.bug() == PlantedBug.KEEP_OWN_LOG
                 && message instanceof Report report
@@ -170,7 +170,7 @@ final class ReplicaNode {
             heard = new Report(report.term(), report.session(), TermIndex.EMPTY, 0, 0, 0);
         }
         step(new Received(from, heard));
-        beside = List.of();
+        payload = List.of();
         if (cluster.bug() == PlantedBug.HEARTBEAT_ADVANCES_MATCH
                 && message instanceof FenceRequest request
                 && machine.fence() == request.term()) {
@@ -207,7 +207,7 @@ final class ReplicaNode {
             case ReplicationEffect.Send e -> cluster.send(id, e.to(), e.message(), List.of());
             case ReplicationEffect.ReadEntries e -> read(e);
             case ReplicationEffect.SendEntries e ->
-                    cluster.send(id, e.to(), patched(e.header()), beside);
+                    cluster.send(id, e.to(), patched(e.header()), payload);
             case ReplicationEffect.ReadState e -> readState(e);
             case ReplicationEffect.SendState e -> cluster.send(id, e.to(), e.header(), List.of());
             case ReplicationEffect.InstallState e -> install(e);
@@ -301,7 +301,7 @@ final class ReplicaNode {
                                 new ReplicationInput.EntriesGone(
                                         e.to(), e.term(), disk.live().lowMark()));
                     } else if (!found.isEmpty()) {
-                        beside = found;
+                        payload = found;
                         step(
                                 new ReplicationInput.EntriesRead(
                                         e.to(),
@@ -309,7 +309,7 @@ final class ReplicaNode {
                                         e.from(),
                                         found.getLast().end(),
                                         found.size()));
-                        beside = List.of();
+                        payload = List.of();
                     }
                 };
         cluster.later(reading);
@@ -346,12 +346,12 @@ final class ReplicaNode {
     }
 
     private void appendReceived(ReplicationEffect.AppendEntries e) {
-        var batches = beside.stream().filter(b -> b.base() >= e.base()).toList();
+        var batches = payload.stream().filter(b -> b.base() >= e.base()).toList();
         if (batches.isEmpty()
                 || batches.getFirst().base() != e.base()
                 || batches.getLast().end() != e.end()
                 || batches.stream().anyMatch(b -> b.term() != e.entryTerm())) {
-            throw new IllegalStateException(e + " of " + beside);
+            throw new IllegalStateException(e + " of " + payload);
         }
         write(batches, e.changed(), e.end());
         if (cluster.bug() == PlantedBug.ACK_WITHOUT_DURABILITY) {

@@ -12,7 +12,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
-import io.hadron.control.stream.EarlyRoom;
+import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceAnswer;
@@ -170,7 +170,7 @@ final class PartitionBench implements AutoCloseable {
                                         hints,
                                         PartitionLimits.DEFAULT,
                                         TrafficObserver.NONE,
-                                        new EarlyRoom(1 << 20),
+                                        new AwaitingTermBudget(1 << 20),
                                         clock,
                                         new NoTransactions(host.schema))));
         consumers =

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.log.ArrivalRoom;
 import io.hadron.control.log.Arrivals;
-import io.hadron.control.log.Beside;
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.LogServices;
 import io.hadron.control.log.MalformedMessageException;
+import io.hadron.control.log.PeerPayload;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.TermReports;
 import io.hadron.control.log.TestHost;
@@ -16,7 +16,7 @@ import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
-import io.hadron.control.stream.EarlyRoom;
+import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamClock;
@@ -115,7 +115,7 @@ final class ReplicaNode {
                                                     LeaderHints.NONE,
                                                     PartitionLimits.DEFAULT,
                                                     TrafficObserver.NONE,
-                                                    new EarlyRoom(1 << 20),
+                                                    new AwaitingTermBudget(1 << 20),
                                                     StreamClock.of(InstantSource.system()),
                                                     new NoTransactions())));
             services =
@@ -258,9 +258,9 @@ final class ReplicaNode {
             return;
         }
         try {
-            Beside beside = Arrivals.check(message, bytes);
+            PeerPayload payload = Arrivals.check(message, bytes);
             ReplicaLog log = running.log(group);
-            running.shard.execute(() -> log.received(from, message, beside));
+            running.shard.execute(() -> log.received(from, message, payload));
         } catch (MalformedMessageException e) {
             defects.add(e);
         }

@@ -33,17 +33,17 @@ class ArrivalsTest {
         return new PeerMessage.Entries(TERM, 1, TERM, TERM, base, end, 0, 0);
     }
 
-    private static Beside check(PeerMessage message, ByteBuffer bytes)
+    private static PeerPayload check(PeerMessage message, ByteBuffer bytes)
             throws MalformedMessageException {
         return Arrivals.check(message, new HeapPayload(bytes));
     }
 
     @Test
     void takesBatchesApart() throws MalformedMessageException {
-        Beside found = check(entries(10, 13), batches(10, 3, TERM));
+        PeerPayload found = check(entries(10, 13), batches(10, 3, TERM));
         assertThat(found)
                 .isInstanceOfSatisfying(
-                        Beside.Records.class,
+                        PeerPayload.Records.class,
                         arrived -> {
                             assertThat(arrived.batches()).hasSize(3);
                             assertThat(arrived.batches().getLast().baseOffset()).isEqualTo(12);
@@ -86,10 +86,10 @@ class ArrivalsTest {
                                 new StateEntries.Entry(new byte[] {'p', 1}, new byte[] {1, 2}),
                                 new StateEntries.Entry(new byte[] {'s', 'a'}, new byte[0])));
         PeerMessage offer = new PeerMessage.StateOffer(TERM, 1, 5, TermIndex.EMPTY, 9);
-        Beside found = check(offer, state.encode(7, 2, 3));
+        PeerPayload found = check(offer, state.encode(7, 2, 3));
         assertThat(found)
                 .isInstanceOfSatisfying(
-                        Beside.StatePart.class,
+                        PeerPayload.StatePart.class,
                         came -> {
                             assertThat(came.copy()).isEqualTo(7);
                             assertThat(came.part()).isEqualTo(2);

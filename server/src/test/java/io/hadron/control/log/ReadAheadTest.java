@@ -115,7 +115,7 @@ class ReadAheadTest {
     }
 
     private void answer(ReplicaLog log, PeerMessage message) {
-        on(() -> log.received(BEHIND, message, Beside.Records.NONE));
+        on(() -> log.received(BEHIND, message, PeerPayload.Records.NONE));
     }
 
     private void report(ReplicaLog log, long term) {

@@ -79,7 +79,7 @@ class ReplicaLogTest {
         assertThat(defects).isEmpty();
     }
 
-    private static Beside batches(PeerMessage.Entries entries) {
+    private static PeerPayload batches(PeerMessage.Entries entries) {
         ByteBuffer all = ByteBuffer.allocate(10_000);
         for (long at = entries.base(); at < entries.end(); at++) {
             ByteBuffer batch = BatchBuilder.single(1_000, null, new byte[] {1}, List.of());
@@ -118,14 +118,16 @@ class ReplicaLogTest {
                                 ReplicaSet.NONE)));
         on(() ->
                 log.received(
-                        LEADER, new PeerMessage.FenceRequest(term, term), Beside.Records.NONE));
+                        LEADER,
+                        new PeerMessage.FenceRequest(term, term),
+                        PeerPayload.Records.NONE));
         until(() ->
                 sent.stream().anyMatch(m -> m instanceof PeerMessage.Report r && r.term() == term));
     }
 
     private void push(ReplicaLog log, PeerMessage.Entries entries) {
-        Beside beside = batches(entries);
-        on(() -> log.received(LEADER, entries, beside));
+        PeerPayload payload = batches(entries);
+        on(() -> log.received(LEADER, entries, payload));
     }
 
     @Test
@@ -165,7 +167,7 @@ class ReplicaLogTest {
                 log.received(
                         LEADER,
                         new PeerMessage.Report(1, 1, TermIndex.EMPTY, 0, 0, 0),
-                        Beside.Records.NONE));
+                        PeerPayload.Records.NONE));
         until(() -> store.bounds(GROUP).end() == 1);
         assertThat(sent).noneMatch(m -> m instanceof PeerMessage.Entries);
         room.set(true);
@@ -221,7 +223,7 @@ class ReplicaLogTest {
     @Test
     void aFullDiskDoesNotComplainOfTheGapThatItHasMade() {
         var beyond = new PeerMessage.Entries(2, 1, 1, 1, 5, 5, 3, 0);
-        assertThat(new FullDisk().admit(beyond, Beside.Records.NONE, 3, 0))
+        assertThat(new FullDisk().admit(beyond, PeerPayload.Records.NONE, 3, 0))
                 .isEqualTo(new PeerMessage.CommitNotice(2, 3, 0));
     }
 
@@ -251,13 +253,16 @@ class ReplicaLogTest {
         lead(log, 1);
         on(() ->
                 log.received(
-                        new NodeId(3), new PeerMessage.FenceRequest(1, 9), Beside.Records.NONE));
+                        new NodeId(3),
+                        new PeerMessage.FenceRequest(1, 9),
+                        PeerPayload.Records.NONE));
         assertThat(listener.stops).containsExactly(StopReason.CONTRADICTED);
         assertThat(log.gaveUp()).isEqualTo(StopReason.CONTRADICTED);
         assertThat(reports.gaveUp).as("it did not lead").isEmpty();
         int before = sent.size();
         push(log, new PeerMessage.Entries(1, 1, 0, 1, 0, 3, 0, 0));
-        on(() -> log.received(LEADER, new PeerMessage.FenceRequest(2, 2), Beside.Records.NONE));
+        on(() ->
+                log.received(LEADER, new PeerMessage.FenceRequest(2, 2), PeerPayload.Records.NONE));
         assertThat(sent).hasSize(before);
         assertThat(listener.stops).hasSize(1);
     }
@@ -274,9 +279,11 @@ class ReplicaLogTest {
                 log.received(
                         LEADER,
                         new PeerMessage.Report(1, 1, TermIndex.EMPTY, 0, 0, 0),
-                        Beside.Records.NONE));
+                        PeerPayload.Records.NONE));
         until(() -> store.bounds(GROUP).end() == 1);
-        on(() -> log.received(LEADER, new PeerMessage.EntriesAck(1, 1, 99), Beside.Records.NONE));
+        on(() ->
+                log.received(
+                        LEADER, new PeerMessage.EntriesAck(1, 1, 99), PeerPayload.Records.NONE));
         assertThat(log.gaveUp()).isEqualTo(StopReason.CONTRADICTED);
         assertThat(reports.gaveUp).isNotEmpty().containsOnly(1L);
         on(() ->
@@ -293,7 +300,8 @@ class ReplicaLogTest {
         on(() ->
                 log.designated(
                         new Designated(1, LEADER, all, 0, ReplicaSet.NONE, ReplicaSet.NONE)));
-        on(() -> log.received(LEADER, new PeerMessage.FenceRequest(1, 1), Beside.Records.NONE));
+        on(() ->
+                log.received(LEADER, new PeerMessage.FenceRequest(1, 1), PeerPayload.Records.NONE));
         until(() -> sent.stream().anyMatch(m -> m instanceof PeerMessage.Report));
         push(log, new PeerMessage.Entries(1, 1, 0, 1, 0, 3, 2, 0));
         until(() -> store.bounds(GROUP).end() == 3);
@@ -331,7 +339,8 @@ class ReplicaLogTest {
         on(() -> log.designated(new Designated(8, LEADER, all, 7, all, ReplicaSet.NONE)));
         assertThat(listener.stops).containsExactly(StopReason.DAMAGED);
         assertThat(reports.repairs).containsExactly(8L);
-        on(() -> log.received(LEADER, new PeerMessage.FenceRequest(8, 1), Beside.Records.NONE));
+        on(() ->
+                log.received(LEADER, new PeerMessage.FenceRequest(8, 1), PeerPayload.Records.NONE));
         assertThat(sent).isEmpty();
         Designated learning = new Designated(9, LEADER, all, 7, all, ReplicaSet.of(SELF));
         on(() -> assertThat(log.isToBeDropped(learning)).isTrue());

@@ -58,7 +58,7 @@ class StateArrivalTest {
     /** Notes what is sent. */
     private final class Wire implements PeerPort {
         @Override
-        public void send(NodeId to, long group, PeerMessage message, List<Payload> beside) {
+        public void send(NodeId to, long group, PeerMessage message, List<Payload> payload) {
             sent.add(message);
         }
 
@@ -91,7 +91,8 @@ class StateArrivalTest {
                         new ArrivalRoom(1 << 20));
         on(() -> log = TestHost.open(GROUP, false, shard, services, listener));
         on(() -> log.designated(new Designated(4, LEADER, ALL, 3, ALL, ReplicaSet.NONE)));
-        on(() -> log.received(LEADER, new PeerMessage.FenceRequest(4, 1), Beside.Records.NONE));
+        on(() ->
+                log.received(LEADER, new PeerMessage.FenceRequest(4, 1), PeerPayload.Records.NONE));
         until(() -> sent.stream().anyMatch(PeerMessage.Report.class::isInstance));
     }
 
@@ -120,7 +121,7 @@ class StateArrivalTest {
     private void part(int part, int parts, byte[] value) {
         StateEntries.Entry entry = new StateEntries.Entry(new byte[] {'p', (byte) part}, value);
         StateEntries state = new StateEntries(List.of(entry));
-        on(() -> log.received(LEADER, OFFER, new Beside.StatePart(8, part, parts, state)));
+        on(() -> log.received(LEADER, OFFER, new PeerPayload.StatePart(8, part, parts, state)));
     }
 
     @Test

@@ -42,7 +42,7 @@ class StateAssemblyTest {
 
     private StateAssembly.Arrival add(long copy, List<StateEntries> parts, int part) {
         int count = part == parts.size() - 1 ? parts.size() : 0;
-        return assembly.add(SENDER, new Beside.StatePart(copy, part, count, parts.get(part)));
+        return assembly.add(SENDER, new PeerPayload.StatePart(copy, part, count, parts.get(part)));
     }
 
     private static StateAssembly.Arrival partial(int parts) {

@@ -108,14 +108,14 @@ class StateResumeTest {
         }
 
         @Override
-        public void send(NodeId to, long group, PeerMessage message, List<Payload> beside) {
-            int size = beside.stream().mapToInt(Payload::size).sum();
+        public void send(NodeId to, long group, PeerMessage message, List<Payload> payload) {
+            int size = payload.stream().mapToInt(Payload::size).sum();
             ByteBuffer bytes = ByteBuffer.allocate(size);
-            beside.forEach(part -> bytes.put(part.bytes()));
+            payload.forEach(part -> bytes.put(part.bytes()));
             try {
                 Payload copy = size == 0 ? null : new HeapPayload(bytes.flip());
-                Beside checked = Arrivals.check(message, copy);
-                if (checked instanceof Beside.StatePart part) {
+                PeerPayload checked = Arrivals.check(message, copy);
+                if (checked instanceof PeerPayload.StatePart part) {
                     partsSent.incrementAndGet();
                     copies.add(part.copy());
                     partsLeft.decrementAndGet();

@@ -50,7 +50,7 @@ class StateSenderTest {
 
     private final List<Throwable> defects = new CopyOnWriteArrayList<>();
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
-    private final List<Beside.StatePart> parts = new CopyOnWriteArrayList<>();
+    private final List<PeerPayload.StatePart> parts = new CopyOnWriteArrayList<>();
     private final AtomicBoolean taking = new AtomicBoolean(true);
     private final AtomicInteger arrived = new AtomicInteger();
     private volatile @Nullable ReplicaLog log;
@@ -71,9 +71,9 @@ class StateSenderTest {
     /** The other node: confirms what comes while it takes anything. */
     private final class Wire implements PeerPort {
         @Override
-        public void send(NodeId to, long group, PeerMessage message, List<Payload> beside) {
+        public void send(NodeId to, long group, PeerMessage message, List<Payload> payload) {
             sent.add(message);
-            for (Payload bytes : beside) {
+            for (Payload bytes : payload) {
                 try {
                     take(StateEntries.decode(bytes.bytes()));
                 } catch (MalformedMessageException e) {
@@ -82,7 +82,7 @@ class StateSenderTest {
             }
         }
 
-        private void take(Beside.StatePart part) {
+        private void take(PeerPayload.StatePart part) {
             parts.add(part);
             if (taking.get()) {
                 answer(part, arrived.incrementAndGet());
@@ -100,7 +100,7 @@ class StateSenderTest {
         }
     }
 
-    private void answer(Beside.StatePart part, int count) {
+    private void answer(PeerPayload.StatePart part, int count) {
         shard.execute(() -> sending().confirmed(LEADER, part.copy(), count));
     }
 
@@ -147,7 +147,7 @@ class StateSenderTest {
     }
 
     private void received(ReplicaLog log, PeerMessage message) {
-        on(() -> log.received(LEADER, message, Beside.Records.NONE));
+        on(() -> log.received(LEADER, message, PeerPayload.Records.NONE));
     }
 
     /** Three batches, of which two are trimmed, and a state of so many bytes. */
@@ -171,8 +171,8 @@ class StateSenderTest {
         PeerMessage.Entries entries = new PeerMessage.Entries(1, 1, 0, 1, 0, 3, 3, 0);
         on(() -> {
             try {
-                Beside beside = Arrivals.check(entries, new HeapPayload(all.flip()));
-                opened.received(LEADER, entries, beside);
+                PeerPayload payload = Arrivals.check(entries, new HeapPayload(all.flip()));
+                opened.received(LEADER, entries, payload);
             } catch (MalformedMessageException e) {
                 throw new IllegalStateException(e);
             }
@@ -206,7 +206,7 @@ class StateSenderTest {
         assertThat(sent.getLast()).isInstanceOf(PeerMessage.CopiedState.class);
         StateAssembly assembly = new StateAssembly(new StateCopies(1 << 30));
         StateEntries whole = null;
-        for (Beside.StatePart part : parts) {
+        for (PeerPayload.StatePart part : parts) {
             assertThat(part.state().sizeBytes()).isLessThan(MIB + 101_000);
             if (assembly.add(SELF, part) instanceof StateAssembly.Arrival.Whole found) {
                 whole = found.state();
@@ -302,7 +302,7 @@ class StateSenderTest {
         taking.set(true);
         shard.execute(() -> log.confirmed(LEADER, copy, 0));
         until(this::isWhole);
-        assertThat(parts).extracting(Beside.StatePart::copy).doesNotContain(copy);
+        assertThat(parts).extracting(PeerPayload.StatePart::copy).doesNotContain(copy);
         assertStateArrived();
     }
 

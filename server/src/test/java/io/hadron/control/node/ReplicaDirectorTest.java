@@ -15,7 +15,7 @@ import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
-import io.hadron.control.stream.EarlyRoom;
+import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
@@ -121,7 +121,7 @@ class ReplicaDirectorTest {
                         LeaderHints.NONE,
                         PartitionLimits.DEFAULT,
                         TrafficObserver.NONE,
-                        new EarlyRoom(1 << 20),
+                        new AwaitingTermBudget(1 << 20),
                         StreamClock.of(clock),
                         new NoTransactions()),
                 new ConsumerServices(

@@ -51,12 +51,12 @@ final class CommitWriter {
     private final WriteOptions options;
 
     /** Null in the modes in which commits do not wait for a sync. */
-    private final @Nullable LogRoom room;
+    private final @Nullable WalPreallocator preallocator;
 
     private final NativeScope scope = new NativeScope();
     private final Queue<StoreWrite> queue = new ConcurrentLinkedQueue<>();
-    private final Queue<Chore> chores = new ConcurrentLinkedQueue<>();
-    private final List<Chore> choresTaken = new ArrayList<>();
+    private final Queue<InternalWrite> internalWrites = new ConcurrentLinkedQueue<>();
+    private final List<InternalWrite> internalWritesTaken = new ArrayList<>();
 
     /** The payload of submitted writes that are not complete yet. */
     private final AtomicLong queuedBytes = new AtomicLong();
@@ -98,9 +98,9 @@ final class CommitWriter {
         this.assembler =
                 scope.own(new BatchAssembler(engine, logs, payloads, config.limits(), commitBytes));
         this.options = scope.own(new WriteOptions().setSync(sync));
-        this.room =
+        this.preallocator =
                 sync && ZERO_LOG
-                        ? new LogRoom(engine, new StoreFiles(config.dir()).database())
+                        ? new WalPreallocator(engine, new StoreFiles(config.dir()).database())
                         : null;
         this.writtenSequence = engine.db().getLatestSequenceNumber();
         this.thread = new Thread(this::run, "hadron-storage-writer");
@@ -131,10 +131,10 @@ final class CommitWriter {
      * Queues internal work for one of the next commits. Its wait ends with that commit, or when the
      * writer stops.
      */
-    void submit(Chore chore) {
-        chores.add(chore);
+    void submit(InternalWrite write) {
+        internalWrites.add(write);
         if (ended) {
-            endChores();
+            endInternalWrites();
         } else {
             wake();
         }
@@ -162,14 +162,14 @@ final class CommitWriter {
         try {
             while (faults.first() == null) {
                 StoreWrite first = carried != null ? carried : take();
-                if (first == null && chores.isEmpty()) {
+                if (first == null && internalWrites.isEmpty()) {
                     return;
                 }
                 assembler.point(
                         queuedBytes.get() >= policy.commitBytes()
                                 ? policy.batchBytes()
                                 : Integer.MAX_VALUE);
-                gatherChore();
+                gatherInternalWrite();
                 carried = gather(first);
                 commit();
             }
@@ -177,7 +177,7 @@ final class CommitWriter {
             faults.report("write", e);
         } finally {
             ended = true;
-            endChores();
+            endInternalWrites();
         }
     }
 
@@ -188,11 +188,11 @@ final class CommitWriter {
     private @Nullable StoreWrite take() {
         while (true) {
             StoreWrite write = queue.poll();
-            if (write != null || !chores.isEmpty()) {
+            if (write != null || !internalWrites.isEmpty()) {
                 return write;
             }
             idle = true;
-            if (queue.isEmpty() && chores.isEmpty()) {
+            if (queue.isEmpty() && internalWrites.isEmpty()) {
                 if (stopping) {
                     return null;
                 }
@@ -237,17 +237,19 @@ final class CommitWriter {
      * Starts the batch with internal work. The work comes first because it reads the database,
      * which does not show the writes of the present commit.
      */
-    private void gatherChore() throws RocksDBException, IOException {
-        Chore next = chores.poll();
+    private void gatherInternalWrite() throws RocksDBException, IOException {
+        InternalWrite next = internalWrites.poll();
         if (next != null) {
             next.addTo(assembler);
-            choresTaken.add(next);
+            internalWritesTaken.add(next);
         }
     }
 
-    private void endChores() {
-        choresTaken.forEach(Chore::end);
-        for (Chore left = chores.poll(); left != null; left = chores.poll()) {
+    private void endInternalWrites() {
+        internalWritesTaken.forEach(InternalWrite::end);
+        for (InternalWrite left = internalWrites.poll();
+                left != null;
+                left = internalWrites.poll()) {
             left.end();
         }
     }
@@ -279,12 +281,12 @@ final class CommitWriter {
             }
         }
         queuedBytes.addAndGet(-payloadBytes);
-        choresTaken.forEach(Chore::end);
-        choresTaken.clear();
+        internalWritesTaken.forEach(InternalWrite::end);
+        internalWritesTaken.clear();
         completed.add(taken.size());
         engine.committed(assembler.storedBytes());
-        if (room != null && assembler.batch().count() > 0) {
-            room.committed(assembler.batch().getDataSize());
+        if (preallocator != null && assembler.batch().count() > 0) {
+            preallocator.committed(assembler.batch().getDataSize());
         }
         taken.clear();
         assembler.clear();

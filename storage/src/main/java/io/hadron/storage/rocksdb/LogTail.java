@@ -153,7 +153,7 @@ final class LogTail {
 
     /**
      * Returns true if zeros replace the end of the last batch. A kill leaves such a tail in a file
-     * with {@link LogRoom}. In other files, such a tail means that the disk has lost data.
+     * with {@link WalPreallocator}. In other files, such a tail means that the disk has lost data.
      */
     boolean endsInZeros() {
         return torn && zeroed && !continued;

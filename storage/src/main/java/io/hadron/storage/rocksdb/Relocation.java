@@ -9,7 +9,7 @@ import org.rocksdb.RocksDBException;
  * Moves batches to the present payload file, so that their old file can be deleted. The writer
  * skips batches that have changed in the meantime.
  */
-final class Relocation extends Chore {
+final class Relocation extends InternalWrite {
     private final List<MovedBatch> batches;
 
     /**

@@ -10,7 +10,7 @@ import org.rocksdb.RocksDBException;
  * Also finishes the present payload file if much of it is deleted batches, because only finished
  * files are reclaimed.
  */
-final class TrimmedKeys extends Chore {
+final class TrimmedKeys extends InternalWrite {
     private final List<Long> groups;
 
     TrimmedKeys(List<Long> groups) {

@@ -13,7 +13,7 @@ import java.util.List;
  * @param memoryMib total memory in MiB
  * @param loadAverage load average of the last minute, at the start of the comparison
  */
-record Machine(
+record HostInfo(
         String cpu,
         int cores,
         long memoryMib,
@@ -21,10 +21,10 @@ record Machine(
         String fileSystem,
         String java,
         double loadAverage) {
-    static Machine look(Path work) {
+    static HostInfo look(Path work) {
         try {
             FileStore store = Files.getFileStore(work);
-            return new Machine(
+            return new HostInfo(
                     field("/proc/cpuinfo", "model name"),
                     Runtime.getRuntime().availableProcessors(),
                     kib("MemTotal") / 1024,

@@ -8,7 +8,7 @@ import org.rocksdb.RocksDBException;
  * Internal work that must be ordered with the writes of users. The writer thread adds it to a
  * commit, while another thread waits for it.
  */
-abstract class Chore {
+abstract class InternalWrite {
     private final CountDownLatch done = new CountDownLatch(1);
 
     /** Adds the work to a commit. Called on the writer thread. */

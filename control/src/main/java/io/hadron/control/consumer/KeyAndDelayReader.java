@@ -15,11 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the keys and the delays of records. */
-final class RecordScreen {
+final class KeyAndDelayReader {
     /** Bounds the size of an entry. */
     private static final int MAX_RECORDS = 16_384;
 
-    private RecordScreen() {}
+    private KeyAndDelayReader() {}
 
     static boolean hasDelays(List<StoredBatch> batches) {
         for (StoredBatch batch : batches) {
@@ -34,7 +34,7 @@ final class RecordScreen {
      * Reads the records of a plan. For new records it reads on to the end of the batches, so that a
      * batch is opened once.
      */
-    static ScreenedBatches of(DeliveryPlan plan, List<StoredBatch> batches, IntentTable intents) {
+    static ScreenedBatches read(DeliveryPlan plan, List<StoredBatch> batches, IntentTable intents) {
         long first = plan.ranges().first();
         Intent undecided = intents.undecidedAt(first);
         long end =

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The write-ahead log with zeros after its end, and with gaps. */
-class LogRoomTest {
-    private static final int BATCHES = LogRoom.SURPLUS + 40;
+class WalPreallocatorTest {
+    private static final int BATCHES = WalPreallocator.SURPLUS + 40;
     private static final int PAYLOAD = 5_000;
 
     @TempDir Path dir;
@@ -42,7 +42,7 @@ class LogRoomTest {
             while (fixture.liveLog().equals(first)) {
                 fixture.append(store, 1, 1, PAYLOAD);
             }
-            fixture.append(store, 1, LogRoom.STEP / PAYLOAD + 1, PAYLOAD);
+            fixture.append(store, 1, WalPreallocator.STEP / PAYLOAD + 1, PAYLOAD);
             assertThat(growths(fixture, store, 50)).isBetween(1, 8);
 
             end = store.bounds(1).end();

@@ -5,9 +5,9 @@ import io.hadron.control.shard.StoredBatch;
 import java.util.List;
 
 /** The checked payload of a peer's message. The owner must release it. */
-public sealed interface Beside {
+public sealed interface PeerPayload {
     /** Consecutive whole batches; holds one reference to each. */
-    record Records(List<StoredBatch> batches) implements Beside {
+    record Records(List<StoredBatch> batches) implements PeerPayload {
         /** The payload of a message that carries no bytes. */
         public static final Records NONE = new Records(List.of());
 
@@ -23,7 +23,7 @@ public sealed interface Beside {
      * @param part index of the part, from 0
      * @param parts total number of parts in the last part, 0 in all others
      */
-    record StatePart(long copy, int part, int parts, StateEntries state) implements Beside {}
+    record StatePart(long copy, int part, int parts, StateEntries state) implements PeerPayload {}
 
     /** Releases all batches. */
     default void release() {

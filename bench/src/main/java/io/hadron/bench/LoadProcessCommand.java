@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
         name = "loads",
         hidden = true,
         description = "Runs a command for each input line, whose arguments are separated by tabs.")
-final class LoadsCommand implements Callable<Integer> {
+final class LoadProcessCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {

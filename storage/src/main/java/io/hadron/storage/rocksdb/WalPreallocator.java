@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * <p>The zeros are only ever appended, so they cannot replace data. A wrong estimate or a failure
  * here costs only time.
  */
-final class LogRoom {
-    private static final Logger log = LoggerFactory.getLogger(LogRoom.class);
+final class WalPreallocator {
+    private static final Logger log = LoggerFactory.getLogger(WalPreallocator.class);
 
     static final int STEP = 128 << 10;
 
@@ -42,22 +42,22 @@ final class LogRoom {
     private int surplus;
 
     /** The estimated number of zeros that are left. */
-    private long room;
+    private long zerosLeft;
 
     private @Nullable Path file;
     private long memtableVersion = -1;
 
-    LogRoom(Engine engine, Path database) {
+    WalPreallocator(Engine engine, Path database) {
         this.engine = engine;
         this.database = database;
     }
 
     /** Call after each commit, with the size of its batch. */
     void committed(long bytes) {
-        room = Math.max(0, room - bytes - HEADER);
+        zerosLeft = Math.max(0, zerosLeft - bytes - HEADER);
         int change = bytes <= SMALL_COMMIT ? 1 : -LARGE_COMMIT_WEIGHT;
         surplus = Math.clamp((long) surplus + change, 0, 2 * SURPLUS);
-        if (surplus >= SURPLUS && room < bytes) {
+        if (surplus >= SURPLUS && zerosLeft < bytes) {
             try {
                 extend();
             } catch (IOException | RocksDBException | RuntimeException e) {
@@ -81,7 +81,7 @@ final class LogRoom {
         }
         try (FileChannel end = FileChannel.open(file, StandardOpenOption.APPEND)) {
             // Ends at a block boundary: the engine takes 1 to 6 further bytes for a torn header.
-            room += end.write(zeros.clear().limit(STEP - (int) (end.size() % LogTail.BLOCK)));
+            zerosLeft += end.write(zeros.clear().limit(STEP - (int) (end.size() % LogTail.BLOCK)));
         }
     }
 }

@@ -13,29 +13,33 @@ import java.util.function.Consumer;
  * once. Refusing their batches would cost them a longer, blind retry. Limited in number, in time,
  * and in bytes over all partitions of the node. Shard thread only.
  */
-final class EarlyCalls {
+final class BatchesAwaitingTerm {
     /** More batches than one producer has in flight to a partition. */
     private static final int MOST = 64;
 
     private static final long LONGEST_MS = 500;
 
-    private record Early(ProduceCall call, long untilNanos, long deadlineNanos) {}
+    private record HeldCall(ProduceCall call, long untilNanos, long deadlineNanos) {}
 
     private static final int CHECK_MS = 20;
 
-    private final EarlyRoom room;
+    private final AwaitingTermBudget budget;
     private final Shard shard;
     private final BooleanSupplier coming;
     private final Consumer<ProduceCall> then;
-    private final Deque<Early> calls = new ArrayDeque<>(0);
+    private final Deque<HeldCall> calls = new ArrayDeque<>(0);
     private boolean checked;
 
     /**
      * @param coming whether the leader is still expected to be ready soon
      * @param then receives the held calls, in order of arrival
      */
-    EarlyCalls(EarlyRoom room, Shard shard, BooleanSupplier coming, Consumer<ProduceCall> then) {
-        this.room = room;
+    BatchesAwaitingTerm(
+            AwaitingTermBudget budget,
+            Shard shard,
+            BooleanSupplier coming,
+            Consumer<ProduceCall> then) {
+        this.budget = budget;
         this.shard = shard;
         this.coming = coming;
         this.then = then;
@@ -44,12 +48,12 @@ final class EarlyCalls {
     /** Takes over the call, or returns false if there is no room for it. */
     boolean add(ProduceCall call) {
         long nowNanos = shard.nanoTime();
-        if (calls.size() >= MOST || !room.take(call.batch().sizeBytes())) {
+        if (calls.size() >= MOST || !budget.take(call.batch().sizeBytes())) {
             return false;
         }
         long longest = nowNanos + TimeUnit.MILLISECONDS.toNanos(LONGEST_MS);
         long deadline = call.deadlineNanos(nowNanos);
-        calls.add(new Early(call, deadline - longest < 0 ? deadline : longest, deadline));
+        calls.add(new HeldCall(call, deadline - longest < 0 ? deadline : longest, deadline));
         if (!checked) {
             checked = true;
             shard.schedule(CHECK_MS, this::check);
@@ -58,7 +62,7 @@ final class EarlyCalls {
     }
 
     private void check() {
-        Early first = calls.peekFirst();
+        HeldCall first = calls.peekFirst();
         // When one call must go, all go: a producer must not get the answer to a later batch first.
         if (first != null
                 && (first.untilNanos() - shard.nanoTime() <= 0 || !coming.getAsBoolean())) {
@@ -73,8 +77,8 @@ final class EarlyCalls {
     /** Hands over all held calls. */
     void drain() {
         while (!calls.isEmpty()) {
-            Early first = calls.removeFirst();
-            room.give(first.call().batch().sizeBytes());
+            HeldCall first = calls.removeFirst();
+            budget.give(first.call().batch().sizeBytes());
             then.accept(first.call().until(first.deadlineNanos(), shard.nanoTime()));
         }
     }

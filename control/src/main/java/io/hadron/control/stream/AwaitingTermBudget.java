@@ -6,14 +6,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the memory for batches that wait for new leaders, over all partitions of the node.
  * Thread-safe.
  */
-public final class EarlyRoom {
+public final class AwaitingTermBudget {
     private final long limit;
     private final AtomicLong used = new AtomicLong();
 
     /**
      * @param limit in bytes; 0 = batches never wait
      */
-    public EarlyRoom(long limit) {
+    public AwaitingTermBudget(long limit) {
         this.limit = limit;
     }
 
