@@ -67,8 +67,8 @@ public record NodeInfo(
     }
 
     /** Returns the address, or an empty string if the node has none. */
-    public String crcAddress() {
-        return profile.crcAddress();
+    public String controllerAddress() {
+        return profile.controllerAddress();
     }
 
     public SortedMap<String, String> properties() {

@@ -10,13 +10,14 @@ import java.util.TreeMap;
  *
  * @param address the address for clients
  * @param peerAddress the address for replication traffic; empty = none yet
- * @param crcAddress the address of the node's member of the cluster controller; empty = none yet
+ * @param controllerAddress the address of the node's member of the cluster controller; empty = none
+ *     yet
  * @param properties labels of the node; {@link #ZONE} and {@link #RACK} give its location
  */
 public record NodeProfile(
         String address,
         String peerAddress,
-        String crcAddress,
+        String controllerAddress,
         SortedMap<String, String> properties,
         NodeVersions versions) {
     /** Property: the zone of the node. Nodes in the same zone may fail together. */
@@ -34,7 +35,7 @@ public record NodeProfile(
     public NodeProfile {
         Range.check("length of an address", address.length(), 1, MAX_ADDRESS);
         Range.check("length of a peer address", peerAddress.length(), 0, MAX_ADDRESS);
-        Range.check("length of a controller address", crcAddress.length(), 0, MAX_ADDRESS);
+        Range.check("length of a controller address", controllerAddress.length(), 0, MAX_ADDRESS);
         properties =
                 Collections.unmodifiableSortedMap(new TreeMap<>(new Labels(properties).values()));
     }
@@ -45,7 +46,8 @@ public record NodeProfile(
     }
 
     public NodeProfile withProperties(Map<String, String> marks) {
-        return new NodeProfile(address, peerAddress, crcAddress, new TreeMap<>(marks), versions);
+        return new NodeProfile(
+                address, peerAddress, controllerAddress, new TreeMap<>(marks), versions);
     }
 
     /** Returns the zone, or an empty string if the node has none. */

@@ -34,7 +34,7 @@ final class NodeCodec {
                 .setId(node.id().value())
                 .setAddress(profile.address())
                 .setPeerAddress(profile.peerAddress())
-                .setCrcAddress(profile.crcAddress())
+                .setCrcAddress(profile.controllerAddress())
                 .addAllProperties(properties(profile.properties()))
                 .setVersions(encode(profile.versions()))
                 .setStoreId(ValueCodec.encode(node.storeId()))
@@ -113,7 +113,7 @@ final class NodeCodec {
                 .setNode(started.node().value())
                 .setAddress(profile.address())
                 .setPeerAddress(profile.peerAddress())
-                .setCrcAddress(profile.crcAddress())
+                .setCrcAddress(profile.controllerAddress())
                 .addAllProperties(properties(profile.properties()))
                 .setVersions(encode(profile.versions()))
                 .setStoreId(ValueCodec.encode(started.storeId()))
@@ -148,7 +148,7 @@ final class NodeCodec {
                 .setStoreId(ValueCodec.encode(request.storeId()))
                 .setAddress(profile.address())
                 .setPeerAddress(profile.peerAddress())
-                .setCrcAddress(profile.crcAddress())
+                .setCrcAddress(profile.controllerAddress())
                 .addAllProperties(properties(profile.properties()))
                 .setVersions(encode(profile.versions()))
                 .setTimeMs(request.timeMs())
@@ -171,13 +171,13 @@ final class NodeCodec {
     private static NodeProfile profile(
             String address,
             String peerAddress,
-            String crcAddress,
+            String controllerAddress,
             List<CrcLabel> properties,
             CrcVersions versions) {
         return new NodeProfile(
                 address,
                 peerAddress,
-                crcAddress,
+                controllerAddress,
                 marks(properties),
                 new NodeVersions(
                         versions.getBuild(), versions.getProtocol(), versions.getStorage()));

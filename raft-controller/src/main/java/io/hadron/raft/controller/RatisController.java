@@ -15,7 +15,7 @@ import io.hadron.raft.command.Submitter;
 import io.hadron.raft.disk.ControllerDirectory;
 import io.hadron.raft.host.ApplyNudge;
 import io.hadron.raft.host.RaftHost;
-import io.hadron.raft.machine.CrcStateMachine;
+import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.raft.machine.MachineEvents;
 import io.hadron.raft.machine.StateInstaller;
 import io.hadron.raft.membership.ElectionWatch;
@@ -51,7 +51,7 @@ public final class RatisController implements ClusterController, MachineEvents {
     private final Consumer<Throwable> fatal;
     private final Readiness readiness;
     private final StateInstaller installer = new StateInstaller();
-    private final CrcStateMachine machine;
+    private final ControllerStateMachine machine;
     private final RaftHost raft;
     private final PeerAddresses addresses;
     private final LeaderLink link;
@@ -75,7 +75,7 @@ public final class RatisController implements ClusterController, MachineEvents {
         this.store = store;
         this.fatal = once(hooks.fatal());
         this.readiness = new Readiness(hooks.duty());
-        this.machine = new CrcStateMachine(store, hooks.listener(), this, installer);
+        this.machine = new ControllerStateMachine(store, hooks.listener(), this, installer);
         directory.checkLog(machine.opened());
         this.raft = RaftHost.build(config, directory, machine);
         this.nudge = new ApplyNudge(raft.view(), raft::inside);
@@ -149,7 +149,7 @@ public final class RatisController implements ClusterController, MachineEvents {
     }
 
     /** For {@link ForcedController}, and for tests that inject faults. */
-    CrcStateMachine machine() {
+    ControllerStateMachine machine() {
         return machine;
     }
 

@@ -5,7 +5,7 @@ import io.hadron.raft.ControllerConfig.Listen;
 import io.hadron.raft.ControllerStartException;
 import io.hadron.raft.ControllerStartException.Reason;
 import io.hadron.raft.disk.ControllerDirectory;
-import io.hadron.raft.machine.CrcStateMachine;
+import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.raft.peer.Peers;
 import io.hadron.raft.peer.RaftView;
 import io.hadron.raft.transport.PromptRpcType;
@@ -30,7 +30,7 @@ public final class RaftHost implements Closeable {
     /** Longest wait for Ratis to begin closing itself. */
     private static final int OWN_CLOSE_MS = 2_000;
 
-    private final CrcStateMachine machine;
+    private final ControllerStateMachine machine;
     private final Listen listen;
     private final ControllerDirectory directory;
     private final RaftProperties properties;
@@ -39,7 +39,7 @@ public final class RaftHost implements Closeable {
     private volatile @Nullable RaftInside inside;
 
     private RaftHost(
-            ControllerConfig config, ControllerDirectory directory, CrcStateMachine machine)
+            ControllerConfig config, ControllerDirectory directory, ControllerStateMachine machine)
             throws IOException {
         this.listen = config.listen();
         this.directory = directory;
@@ -66,7 +66,7 @@ public final class RaftHost implements Closeable {
     }
 
     public static RaftHost build(
-            ControllerConfig config, ControllerDirectory directory, CrcStateMachine machine)
+            ControllerConfig config, ControllerDirectory directory, ControllerStateMachine machine)
             throws IOException {
         return new RaftHost(config, directory, machine);
     }

@@ -2,7 +2,7 @@ package io.hadron.raft.membership;
 
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.raft.ControllerConfig;
-import io.hadron.raft.machine.CrcStateMachine;
+import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.raft.peer.RaftView;
 import java.time.Duration;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ public final class LeaderWatch implements AutoCloseable {
     private static final int BUSY_CHECKS = 60 * CHECKS;
 
     private final RaftView view;
-    private final CrcStateMachine machine;
+    private final ControllerStateMachine machine;
     private final Membership membership;
     private final long limitNanos;
     private final ScheduledThreadPoolExecutor thread =
@@ -48,7 +48,7 @@ public final class LeaderWatch implements AutoCloseable {
 
     public LeaderWatch(
             RaftView view,
-            CrcStateMachine machine,
+            ControllerStateMachine machine,
             Membership membership,
             ControllerConfig.Timing timing) {
         this.view = view;

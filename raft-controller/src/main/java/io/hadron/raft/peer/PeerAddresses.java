@@ -67,8 +67,8 @@ public final class PeerAddresses {
     /** Takes over the addresses that nodes have registered. */
     public void update(MetadataView metadata) {
         for (NodeInfo node : metadata.nodes()) {
-            if (node.session() > 0 && !node.crcAddress().isEmpty()) {
-                put(node.id(), new Place(node.crcAddress(), node.session(), false));
+            if (node.session() > 0 && !node.controllerAddress().isEmpty()) {
+                put(node.id(), new Place(node.controllerAddress(), node.session(), false));
             }
         }
     }

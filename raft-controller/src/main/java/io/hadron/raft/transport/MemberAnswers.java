@@ -1,6 +1,6 @@
 package io.hadron.raft.transport;
 
-import io.hadron.raft.machine.CrcStateMachine;
+import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.raft.peer.Peers;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -86,7 +86,7 @@ public final class MemberAnswers {
         RaftServer.Division division =
                 server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
         if (message instanceof RequestVoteRequestProto
-                || !(division.getStateMachine() instanceof CrcStateMachine machine)) {
+                || !(division.getStateMachine() instanceof ControllerStateMachine machine)) {
             return; // Ratis refuses the vote of a removed node, and orders it to shut down
         }
         RaftPeerId sender = RaftPeerId.valueOf(request.getRequestorId());

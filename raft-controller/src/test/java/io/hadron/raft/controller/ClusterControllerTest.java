@@ -164,25 +164,25 @@ class ClusterControllerTest {
     @Test
     void anEmptyDirectoryIsRefusedWhereThereWasALog() throws Exception {
         fill();
-        delete(dir.resolve("crc"));
+        delete(dir.resolve("controller"));
         assertRefused(Reason.STORE_MISSING);
-        Files.createDirectories(dir.resolve("crc"));
+        Files.createDirectories(dir.resolve("controller"));
         assertRefused(Reason.STORE_MISSING);
-        assertThat(dir.resolve("crc")).isEmptyDirectory();
+        assertThat(dir.resolve("controller")).isEmptyDirectory();
     }
 
     @Test
     void aLostLogBesideItsIdentityIsRefused() throws Exception {
         fill();
-        delete(dir.resolve("crc/raft"));
+        delete(dir.resolve("controller/raft"));
         assertRefused(Reason.STORE_MISSING);
-        assertThat(dir.resolve("crc/raft")).doesNotExist();
+        assertThat(dir.resolve("controller/raft")).doesNotExist();
     }
 
     @Test
     void aFirstStartDoesNotTakeADirectoryThatIsInUse() throws Exception {
-        Files.createDirectories(dir.resolve("crc"));
-        Files.writeString(dir.resolve("crc/something"), "x");
+        Files.createDirectories(dir.resolve("controller"));
+        Files.writeString(dir.resolve("controller/something"), "x");
         assertThatThrownBy(() -> RunningController.create(dir))
                 .isInstanceOfSatisfying(
                         ControllerStartException.class,
@@ -192,9 +192,9 @@ class ClusterControllerTest {
     @Test
     void aCrashDuringTheFirstStartIsNotALostLog() throws Exception {
         fill();
-        Path identity = dir.resolve("crc/identity");
+        Path identity = dir.resolve("controller/identity");
         Files.writeString(identity, Files.readString(identity).replace("formed", "forming"));
-        delete(dir.resolve("crc/raft"));
+        delete(dir.resolve("controller/raft"));
         delete(dir.resolve("metadata"));
         try (RunningController node = RunningController.reopen(dir)) {
             assertThat(node.controller.current().nodes()).isEmpty();
@@ -207,7 +207,12 @@ class ClusterControllerTest {
         Identity other = new Identity(Wishes.CLUSTER, Wishes.NODE, new UUID(7, 7));
         ControllerConfig config =
                 new ControllerConfig(
-                        dir.resolve("crc"), other, false, "127.0.0.1", 0, Timing.SINGLE_NODE);
+                        dir.resolve("controller"),
+                        other,
+                        false,
+                        "127.0.0.1",
+                        0,
+                        Timing.SINGLE_NODE);
         assertThatThrownBy(() -> RunningController.start(dir, config))
                 .isInstanceOfSatisfying(
                         ControllerStartException.class,
@@ -268,7 +273,7 @@ class ClusterControllerTest {
             Identity identity = new Identity(Wishes.CLUSTER, Wishes.NODE, Wishes.STORE);
             ControllerConfig config =
                     new ControllerConfig(
-                            dir.resolve("crc"),
+                            dir.resolve("controller"),
                             identity,
                             true,
                             "127.0.0.1",
@@ -345,7 +350,7 @@ class ClusterControllerTest {
     }
 
     private Path lastLog() throws IOException {
-        try (Stream<Path> files = Files.walk(dir.resolve("crc/raft"))) {
+        try (Stream<Path> files = Files.walk(dir.resolve("controller/raft"))) {
             return files.filter(file -> file.getFileName().toString().startsWith("log_"))
                     .max(Comparator.naturalOrder())
                     .orElseThrow();

@@ -23,7 +23,7 @@ import io.hadron.raft.ControllerHooks;
 import io.hadron.raft.ControllerMetrics;
 import io.hadron.raft.LeaderDuty;
 import io.hadron.raft.host.RaftHost;
-import io.hadron.raft.machine.CrcStateMachine;
+import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.storage.MetadataStore;
 import io.hadron.storage.rocksdb.RocksMetadataStore;
 import java.io.IOException;
@@ -181,7 +181,7 @@ public final class ControllerCluster implements AutoCloseable {
         }
         Identity identity = new Identity(Wishes.CLUSTER, new NodeId(node), new UUID(0x5555, node));
         return new ControllerConfig(
-                dir(node).resolve("crc"),
+                dir(node).resolve("controller"),
                 identity,
                 mode,
                 new Listen("127.0.0.1", ports.get(node), ""),
@@ -288,7 +288,7 @@ public final class ControllerCluster implements AutoCloseable {
         return ((RatisController) controller(node)).raft();
     }
 
-    public CrcStateMachine machine(int node) {
+    public ControllerStateMachine machine(int node) {
         return ((RatisController) controller(node)).machine();
     }
 

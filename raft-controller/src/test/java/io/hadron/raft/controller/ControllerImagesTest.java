@@ -34,7 +34,7 @@ class ControllerImagesTest {
     private static final int PAGE = 4096;
     private static final int STREAMS = 60;
     private static final int EARLY_STREAMS = 45;
-    private static final String LOG = "crc/raft/" + Wishes.CLUSTER + "/current";
+    private static final String LOG = "controller/raft/" + Wishes.CLUSTER + "/current";
 
     @TempDir static Path live;
     @TempDir static Path early;
@@ -206,7 +206,8 @@ class ControllerImagesTest {
                         log.resolve("log_inprogress_0.bak"),
                         log.resolve("log_inprogress_0~"),
                         log.resolve(".DS_Store"),
-                        Files.createDirectory(dir.resolve("crc/raft/lost+found")).resolve("1"),
+                        Files.createDirectory(dir.resolve("controller/raft/lost+found"))
+                                .resolve("1"),
                         dir.resolve("metadata/.DS_Store"));
         for (Path file : foreign) {
             Files.writeString(file, "foreign");

@@ -203,7 +203,7 @@ class ForcedControllerTest {
     }
 
     private static Path forced(ControllerCluster cluster) {
-        return cluster.dir(2).resolve("crc").resolve("forced");
+        return cluster.dir(2).resolve("controller").resolve("forced");
     }
 
     private static void mustBeRepeated(ControllerCluster cluster) {

@@ -41,7 +41,8 @@ final class RunningController implements ControllerListener, AutoCloseable {
 
     static ControllerConfig config(Path dir, boolean create, Timing timing) {
         Identity identity = new Identity(Wishes.CLUSTER, Wishes.NODE, Wishes.STORE);
-        return new ControllerConfig(dir.resolve("crc"), identity, create, "127.0.0.1", 0, timing);
+        return new ControllerConfig(
+                dir.resolve("controller"), identity, create, "127.0.0.1", 0, timing);
     }
 
     static RunningController create(Path dir) throws Exception {

@@ -35,12 +35,12 @@ public final class Wishes {
     }
 
     /** With the place of its controller. */
-    static NodeStarted nodeStarted(long session, String crcAddress) {
+    static NodeStarted nodeStarted(long session, String controllerAddress) {
         NodeProfile profile =
                 new NodeProfile(
                         "localhost:7400",
                         "",
-                        crcAddress,
+                        controllerAddress,
                         Collections.emptySortedMap(),
                         NodeVersions.UNKNOWN);
         return new NodeStarted(CLUSTER, NODE, profile, STORE, session, 1, false, 1_000);

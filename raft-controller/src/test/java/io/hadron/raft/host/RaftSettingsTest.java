@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RaftSettingsTest {
     private static final ControllerConfig CONFIG =
             new ControllerConfig(
-                    Path.of("crc"),
+                    Path.of("controller"),
                     new Identity(new UUID(1, 1), new NodeId(1), new UUID(1, 2)),
                     false,
                     "127.0.0.1",

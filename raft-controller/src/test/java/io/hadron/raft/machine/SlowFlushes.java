@@ -8,7 +8,7 @@ public final class SlowFlushes {
     private SlowFlushes() {}
 
     /** Every flush waits for what this gives; it is called on the log's thread. */
-    public static void on(CrcStateMachine machine, Supplier<CompletableFuture<Void>> wait) {
+    public static void on(ControllerStateMachine machine, Supplier<CompletableFuture<Void>> wait) {
         machine.beforeFlush(wait);
     }
 }

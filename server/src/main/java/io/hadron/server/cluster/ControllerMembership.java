@@ -44,8 +44,8 @@ public record ControllerMembership(
     }
 
     @Override
-    public CompletionStage<MembershipResult> admit(NodeId node, String crcAddress) {
-        return controller.get().addListener(node, crcAddress);
+    public CompletionStage<MembershipResult> admit(NodeId node, String controllerAddress) {
+        return controller.get().addListener(node, controllerAddress);
     }
 
     @Override
@@ -54,7 +54,7 @@ public record ControllerMembership(
         for (ControllerMember member : controller.get().members()) {
             NodeInfo node = controller.get().current().node(member.node());
             // The address in the metadata is newer: the node reports it at each start.
-            String address = node == null ? "" : node.crcAddress();
+            String address = node == null ? "" : node.controllerAddress();
             found.put(member.node(), address.isEmpty() ? member.address() : address);
         }
         found.values().removeIf(String::isEmpty);

@@ -194,7 +194,7 @@ public final class JoinClient {
                 .setNonce(ByteString.copyFrom(ClusterSecret.nonce()))
                 .setStoreId(bytes(storeId))
                 .setAddress(profile.address())
-                .setCrcAddress(profile.crcAddress())
+                .setCrcAddress(profile.controllerAddress())
                 .putAllProperties(profile.properties())
                 .setVersion(profile.versions().build())
                 .setProtocol(PROTOCOL)

@@ -22,7 +22,7 @@ public interface Membership {
     NodeVersions versions();
 
     /** Admits a new node's controller to the cluster controller. Never completes exceptionally. */
-    CompletionStage<MembershipResult> admit(NodeId node, String crcAddress);
+    CompletionStage<MembershipResult> admit(NodeId node, String controllerAddress);
 
     /** The addresses of the members' controllers. */
     Map<NodeId, String> controllers();

@@ -36,7 +36,7 @@ public record Place(
                 node.storeId(),
                 node.session(),
                 node.address(),
-                node.crcAddress(),
+                node.controllerAddress(),
                 null,
                 node.startedMs());
     }

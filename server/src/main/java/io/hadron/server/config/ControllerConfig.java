@@ -2,7 +2,7 @@ package io.hadron.server.config;
 
 import java.time.Duration;
 
-/** This node's part of the cluster controller (CRC). */
+/** This node's part of the cluster controller. */
 public record ControllerConfig(
         @Setting(value = "127.0.0.1", doc = "Address for controller traffic between nodes.")
                 String host,

@@ -74,8 +74,8 @@ final class Founding implements NodeIdentity.Founder {
     /** Asks the cluster to admit this node's controller, which listens already. */
     void admit(NodeId self, UUID storeId, int controllerPort)
             throws NodeStartException, InterruptedException {
-        String crc = config.controller().addressForPeers(controllerPort).toString();
-        NodeProfile profile = profile(config.listen().port(), "", crc);
+        String controllerAddress = config.controller().addressForPeers(controllerPort).toString();
+        NodeProfile profile = profile(config.listen().port(), "", controllerAddress);
         JoinClient.Joined joined = callOff.await(() -> join(storeId, profile));
         if (!joined.node().equals(self) || !joined.admitted()) {
             throw new NodeStartException(
@@ -84,12 +84,12 @@ final class Founding implements NodeIdentity.Founder {
         }
     }
 
-    NodeProfile profile(int port, String peerAddress, String crcAddress) {
+    NodeProfile profile(int port, String peerAddress, String controllerAddress) {
         return new NodeProfile(
                 new HostPort(config.listen().hostForClients(), config.listen().portForClients(port))
                         .toString(),
                 peerAddress,
-                crcAddress,
+                controllerAddress,
                 properties(),
                 PeerVersions.of(version));
     }

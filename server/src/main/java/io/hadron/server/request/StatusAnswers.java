@@ -123,7 +123,7 @@ final class StatusAnswers {
                 .setVersion(own ? node.version() : info.versions().build())
                 .setUptimeMs(uptimeMs(info, own))
                 .setPeerAddress(info.peerAddress())
-                .setCrcAddress(info.crcAddress())
+                .setCrcAddress(info.controllerAddress())
                 .setIncarnation(info.incarnation())
                 .setSession(info.session())
                 .setFeatureLevel(info.versions().level())

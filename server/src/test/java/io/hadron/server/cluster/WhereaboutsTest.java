@@ -44,7 +44,7 @@ class WhereaboutsTest {
     /** A new process of a node, at an address of its own. */
     private static Place place(int node, long session) {
         return Whereabouts.ofThisProcess(
-                new NodeId(node), store(node), session, "new:" + node, "crc:" + node);
+                new NodeId(node), store(node), session, "new:" + node, "controller:" + node);
     }
 
     @Test
@@ -63,7 +63,8 @@ class WhereaboutsTest {
     @Test
     void anotherDirectoryIsNotBelieved() {
         here.hear(
-                Whereabouts.ofThisProcess(new NodeId(2), store(9), SESSION, "new:2", "crc:2"),
+                Whereabouts.ofThisProcess(
+                        new NodeId(2), store(9), SESSION, "new:2", "controller:2"),
                 true);
         here.hear(place(7, SESSION), true);
         assertThat(here.places()).isEmpty();

@@ -9,7 +9,7 @@ import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.MemberLink;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.cluster.Cluster;
-import io.hadron.simulation.crc.SimGroup;
+import io.hadron.simulation.controller.SimGroup;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.history.Observation.FinalRecord;
@@ -44,7 +44,7 @@ final class FinalRead {
      * @return problems that are obvious without the history checker
      */
     List<String> read() {
-        long group = cluster.port().crc().ids().stream();
+        long group = cluster.port().controller().ids().stream();
         StreamController stream = Objects.requireNonNull(leader(group).stream());
         long lowMark = lowMark(stream);
         List<FinalRecord> all =
@@ -54,9 +54,9 @@ final class FinalRead {
                                 new FinalRecord(record.offset(), record.term(), record.value()))
                         .toList();
         history.add(new Observation.FinalPartition(MemberLink.PARTITION, lowMark, all));
-        List<SimRecords.Fetched> letters = read(cluster.port().crc().ids().letters());
+        List<SimRecords.Fetched> letters = read(cluster.port().controller().ids().letters());
         cluster.port()
-                .crc()
+                .controller()
                 .consumerGroups()
                 .forEach(consumers -> readGroup(lowMark, consumers, letters));
         cluster.replicas().stream()
@@ -79,7 +79,7 @@ final class FinalRead {
     private boolean isMember(Cluster.Replica replica) {
         return !replica.hasGivenUp()
                 && cluster.port()
-                        .crc()
+                        .controller()
                         .group(replica.log().group())
                         .replicas()
                         .contains(replica.node());
@@ -109,7 +109,7 @@ final class FinalRead {
      */
     private long lowMark(StreamController stream) {
         long lowMark = stream.log().lowMark();
-        for (SimGroup group : cluster.port().crc().consumerGroups()) {
+        for (SimGroup group : cluster.port().controller().consumerGroups()) {
             if (machine().explain(group.id(), lowMark)
                     instanceof OffsetFate.BelowLowMark(long mark)) {
                 lowMark = mark;
@@ -119,7 +119,7 @@ final class FinalRead {
     }
 
     private ConsumerMachine machine() {
-        long group = cluster.port().crc().ids().consumers();
+        long group = cluster.port().controller().ids().consumers();
         ConsumerController consumers = Objects.requireNonNull(leader(group).consumers());
         return consumers.machine();
     }
@@ -135,7 +135,9 @@ final class FinalRead {
             }
         }
         String name =
-                Objects.requireNonNull(cluster.port().crc().state().group(id)).name().toString();
+                Objects.requireNonNull(cluster.port().controller().state().group(id))
+                        .name()
+                        .toString();
         var copies = new ArrayList<Observation.DeadLetter>();
         for (SimRecords.Fetched letter : letters) {
             if (letter.headers().contains(LETTER_GROUP + name)) {

@@ -14,7 +14,7 @@ import io.hadron.simulation.client.SimKeyWorker;
 import io.hadron.simulation.client.SimRelay;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
-import io.hadron.simulation.crc.TableSetup;
+import io.hadron.simulation.controller.TableSetup;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.world.Dice;
@@ -71,8 +71,9 @@ final class OutTableRun {
         this.history = history;
         this.around = around;
         this.dice = dice;
-        this.setup = Objects.requireNonNull(cluster.port().crc().table());
-        long controller = Objects.requireNonNull(cluster.port().crc().transactions()).controller();
+        this.setup = Objects.requireNonNull(cluster.port().controller().table());
+        long controller =
+                Objects.requireNonNull(cluster.port().controller().transactions()).controller();
         for (int i = dice.between(2, 3); i > 0; i--) {
             relays.add(new SimRelay(around.forClient(), setup.partition(), controller, table));
         }

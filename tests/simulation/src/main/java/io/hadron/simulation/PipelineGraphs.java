@@ -6,7 +6,7 @@ import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
 import io.hadron.simulation.broker.SimEvent;
-import io.hadron.simulation.crc.PipelineSetup;
+import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.history.Observation.Revised;
 import io.hadron.simulation.history.Observation.StagePlan;
 import io.hadron.simulation.world.Dice;

@@ -31,8 +31,8 @@ import io.hadron.simulation.client.SimSubscription;
 import io.hadron.simulation.client.SimWorker;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
-import io.hadron.simulation.crc.PipelineSetup;
-import io.hadron.simulation.crc.SimCrc;
+import io.hadron.simulation.controller.PipelineSetup;
+import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.history.Rule;
@@ -86,7 +86,7 @@ final class PipelineRun {
         this.history = history;
         this.dice = dice;
         this.bug = bug;
-        this.setup = Objects.requireNonNull(cluster.port().crc().pipeline());
+        this.setup = Objects.requireNonNull(cluster.port().controller().pipeline());
         this.graphs = new PipelineGraphs(dice);
         this.at =
                 PipelineAt.newBuilder()
@@ -98,7 +98,7 @@ final class PipelineRun {
         this.letters =
                 new SimFollower(
                         around.forClient(),
-                        cluster.port().crc().ids().letters(),
+                        cluster.port().controller().ids().letters(),
                         record -> readOutput(PipelineSetup.LETTERS, record));
         for (int i = dice.between(1, 2); i > 0; i--) {
             // A delay follows the wall clock. With a wrong clock it would outlast the run.
@@ -147,20 +147,20 @@ final class PipelineRun {
      * and must not disturb it.
      */
     private void toggleNeighbour() {
-        SimCrc crc = cluster.port().crc();
+        SimController controller = cluster.port().controller();
         var wish =
                 new DesiredObject.DesiredPipeline(
                         NEIGHBOUR, Labels.NONE, graphs.spec(0, false), Origin.NONE);
         List<ObjectRef> refs = List.of(wish.ref());
         change(
-                crc.state().pipeline(NEIGHBOUR) == null
+                controller.state().pipeline(NEIGHBOUR) == null
                         ? ChangeSet.apply("", List.of(wish), ChangeSet.Options.NONE)
                         : ChangeSet.deletion("", refs, ChangeSet.Options.NONE.allowing(refs)));
     }
 
     private void change(ChangeSet changes) {
         MetadataOutcome outcome =
-                cluster.port().crc().apply(MetadataCommand.ApplyChangeSet.of(changes, 0));
+                cluster.port().controller().apply(MetadataCommand.ApplyChangeSet.of(changes, 0));
         if (outcome instanceof MetadataOutcome.Rejected) {
             throw new IllegalStateException("a pipeline was refused: " + outcome);
         }
@@ -187,7 +187,7 @@ final class PipelineRun {
     }
 
     private PipelineInfo apply(int shape) {
-        SimCrc crc = cluster.port().crc();
+        SimController controller = cluster.port().controller();
         var wish =
                 new DesiredObject.DesiredPipeline(
                         PipelineSetup.PIPELINE,
@@ -195,7 +195,8 @@ final class PipelineRun {
                         graphs.spec(shape, bug == PlantedBug.FAN_IN_ONE_SHORT),
                         Origin.NONE);
         change(ChangeSet.apply("", List.of(wish), ChangeSet.Options.NONE));
-        PipelineInfo info = Objects.requireNonNull(crc.state().pipeline(PipelineSetup.PIPELINE));
+        PipelineInfo info =
+                Objects.requireNonNull(controller.state().pipeline(PipelineSetup.PIPELINE));
         history.add(graphs.revised(info.meta().revision(), shape));
         return info;
     }

@@ -15,9 +15,9 @@ import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
 import io.hadron.simulation.cluster.Nemesis;
 import io.hadron.simulation.cluster.Steward;
-import io.hadron.simulation.crc.Load;
-import io.hadron.simulation.crc.SimCrc;
-import io.hadron.simulation.crc.SimGroup;
+import io.hadron.simulation.controller.Load;
+import io.hadron.simulation.controller.SimController;
+import io.hadron.simulation.controller.SimGroup;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.history.HistoryChecker;
 import io.hadron.simulation.history.Observation;
@@ -116,13 +116,13 @@ public final class Simulation {
         for (Observation o : observations) {
             records += o instanceof Observation.FinalPartition p ? p.records().size() : 0;
         }
-        SimCrc crc = cluster.port().crc();
+        SimController controller = cluster.port().controller();
         long terms = 0;
-        for (long group : crc.groups()) {
-            terms += crc.group(group).term();
+        for (long group : controller.groups()) {
+            terms += controller.group(group).term();
         }
-        int joined = crc.registered() - faults.mixture().size().nodes();
-        int left = crc.registered() - crc.state().nodes().size();
+        int joined = controller.registered() - faults.mixture().size().nodes();
+        int left = controller.registered() - controller.state().nodes().size();
         return new SimulationResult(
                 options,
                 faults.mixture(),
@@ -151,7 +151,7 @@ public final class Simulation {
         }
         new SimReader(around.forClient(), "reader");
         var ids = new AtomicLong();
-        for (SimGroup group : cluster.port().crc().consumerGroups()) {
+        for (SimGroup group : cluster.port().controller().consumerGroups()) {
             boolean reports = dice.chance(0.7);
             if (reports) {
                 history.add(new Observation.Reporting(group.id().toString()));
@@ -211,7 +211,7 @@ public final class Simulation {
 
     /** The consumer machine of the current leader, or null if none serves. */
     private @Nullable ConsumerMachine machine() {
-        Broker leader = cluster.leader(cluster.port().crc().ids().consumers());
+        Broker leader = cluster.leader(cluster.port().controller().ids().consumers());
         ConsumerController consumers = leader == null ? null : leader.consumers();
         return consumers == null || !consumers.isLeading() ? null : consumers.machine();
     }
@@ -322,10 +322,15 @@ public final class Simulation {
                                     ? "none"
                                     : machine.groups().stream().map(machine::status).toList()));
             cluster.replicas().forEach(replica -> problems.add("at the end: " + describe(replica)));
-            problems.add(cluster.controller());
-            cluster.port().crc().state().nodes().forEach(node -> problems.add("node: " + node));
-            for (long group : cluster.port().crc().groups()) {
-                problems.add("controller: " + group + " " + cluster.port().crc().group(group));
+            problems.add(cluster.describeController());
+            cluster.port()
+                    .controller()
+                    .state()
+                    .nodes()
+                    .forEach(node -> problems.add("node: " + node));
+            for (long group : cluster.port().controller().groups()) {
+                problems.add(
+                        "controller: " + group + " " + cluster.port().controller().group(group));
             }
             return;
         }

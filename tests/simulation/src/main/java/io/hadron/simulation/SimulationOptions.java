@@ -1,6 +1,6 @@
 package io.hadron.simulation;
 
-import io.hadron.simulation.crc.Load;
+import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.FaultKind;
 import java.util.EnumSet;

@@ -14,7 +14,7 @@ import io.hadron.simulation.client.SimMover;
 import io.hadron.simulation.client.SimSubscription;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.cluster.Cluster;
-import io.hadron.simulation.crc.TransactionSetup;
+import io.hadron.simulation.controller.TransactionSetup;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.history.Observation.FinalTransactions;
@@ -60,8 +60,8 @@ final class TransactionRun {
         this.history = history;
         this.around = around;
         this.dice = dice;
-        this.setup = Objects.requireNonNull(cluster.port().crc().transactions());
-        GroupIds ids = cluster.port().crc().ids();
+        this.setup = Objects.requireNonNull(cluster.port().controller().transactions());
+        GroupIds ids = cluster.port().controller().ids();
         this.outputs = List.of(setup.ledger(), ids.letters());
         for (int i = dice.between(1, 3); i > 0; i--) {
             movers.add(new SimMover(around.forClient(), ids, setup));
@@ -157,7 +157,7 @@ final class TransactionRun {
                         .forEach(intent -> left.add(partition.place() + " holds " + intent));
             }
         }
-        ConsumerMachine machine = consumers(cluster.port().crc().ids().stream());
+        ConsumerMachine machine = consumers(cluster.port().controller().ids().stream());
         if (machine != null) {
             machine.lockers(setup.movers())
                     .forEach(id -> left.add("a lock of " + TransactionIds.text(id)));

@@ -74,9 +74,9 @@ final class VoterPolicy {
             if (node != null
                     && !member.leader()
                     && node.isUp()
-                    && !node.crcAddress().isEmpty()
-                    && !node.crcAddress().equals(member.address())) {
-                return new VoterStep.Locate(node.id(), node.crcAddress());
+                    && !node.controllerAddress().isEmpty()
+                    && !node.controllerAddress().equals(member.address())) {
+                return new VoterStep.Locate(node.id(), node.controllerAddress());
             }
         }
         return null;

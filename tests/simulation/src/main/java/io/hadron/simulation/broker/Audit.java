@@ -10,7 +10,7 @@ import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.QuorumMath;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.RecordBatchLayout;
-import io.hadron.simulation.crc.SimCrc;
+import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.StoredKey;
 import io.hadron.storage.BatchFrame;
 import io.hadron.storage.memory.DiskView;
@@ -56,7 +56,7 @@ public final class Audit {
     private static final int MOST_PROBLEMS = 20;
     private static final int COMPARED_OFFSETS = 50;
 
-    private final SimCrc crc;
+    private final SimController controller;
     private final Directory directory;
     private final Set<ServedTerm> served = new HashSet<>();
     private final Map<Long, Committed> committed = new HashMap<>();
@@ -64,8 +64,8 @@ public final class Audit {
     private final Set<ReplicaLog> ending = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
 
-    public Audit(SimCrc crc, Directory directory) {
-        this.crc = crc;
+    public Audit(SimController controller, Directory directory) {
+        this.controller = controller;
         this.directory = directory;
     }
 
@@ -90,7 +90,7 @@ public final class Audit {
     }
 
     void serving(ReplicaLog log, NodeId node, long term) {
-        if (!crc.wasEstablished(log.group(), term)) {
+        if (!controller.wasEstablished(log.group(), term)) {
             problem("P9: " + name(log, node) + " serves a term that is not established");
         }
         if (!served.add(new ServedTerm(log.group(), term))) {
@@ -115,7 +115,7 @@ public final class Audit {
      */
     void accuses(NodeId node, StartTerms terms) {
         for (TermChange change : terms.changes()) {
-            ControlGroup group = crc.inTerm(change.group().value(), change.expectedTerm());
+            ControlGroup group = controller.inTerm(change.group().value(), change.expectedTerm());
             for (NodeId learner : change.learners()) {
                 if (group != null
                         && group.counts(learner)
@@ -178,7 +178,7 @@ public final class Audit {
     }
 
     private void add(ReplicaLog log, NodeId node, Committed known, long end) {
-        ControlGroup group = Objects.requireNonNull(crc.inTerm(log.group(), log.term()));
+        ControlGroup group = Objects.requireNonNull(controller.inTerm(log.group(), log.term()));
         // A leader commits up to an entry of its own term. Its disk may lag behind its followers,
         // and each disk may still hold an older entry there, which is yet to be truncated.
         int epoch = RecordBatchLayout.leaderEpochOf(log.term());
@@ -258,9 +258,9 @@ public final class Audit {
             problem("P1: " + name(log, node) + " acknowledges " + end + ", not committed");
         }
         var last = known.entries.lowerEntry(end);
-        ControlGroup group = crc.inTerm(log.group(), log.term());
+        ControlGroup group = controller.inTerm(log.group(), log.term());
         if (level == AckLevel.ALL && last != null && group != null) {
-            ControlGroup now = crc.inTerm(log.group(), Long.MAX_VALUE);
+            ControlGroup now = controller.inTerm(log.group(), Long.MAX_VALUE);
             for (NodeId member : group.replicas()) {
                 // A deposed leader may not know yet that this member has left the group.
                 if (now != null

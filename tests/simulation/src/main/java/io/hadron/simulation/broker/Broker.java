@@ -30,9 +30,9 @@ import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.PushWindow;
 import io.hadron.proto.wire.peer.NodeMessage;
-import io.hadron.simulation.crc.CrcPort;
-import io.hadron.simulation.crc.PipelineSetup;
-import io.hadron.simulation.crc.SimCrc;
+import io.hadron.simulation.controller.ControllerPort;
+import io.hadron.simulation.controller.PipelineSetup;
+import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.DiskSabotage;
 import io.hadron.simulation.sabotage.LetterSabotage;
@@ -73,7 +73,7 @@ public final class Broker {
             PlantedBug bug) {}
 
     /** The connections of a process to clients, other nodes and the controller. */
-    public record Wires(Network clients, Links links, CrcPort crc) {}
+    public record Wires(Network clients, Links links, ControllerPort port) {}
 
     /**
      * Identifies a process.
@@ -137,7 +137,7 @@ public final class Broker {
         this.life = life;
         this.dice = dice;
         this.heard = known;
-        this.metadata = crc().state(known);
+        this.metadata = controller().state(known);
         PlantedBug bug = around.bug;
         this.store =
                 new SimStore(
@@ -145,7 +145,7 @@ public final class Broker {
                         life,
                         disk,
                         dice.split(),
-                        new DiskSabotage(bug, crc().ids(), life, dice.split()));
+                        new DiskSabotage(bug, controller().ids(), life, dice.split()));
         this.shard = new SimShard(store, TAIL_BYTES, life, dice.split());
         this.peers = new Peers(this);
         this.couriers =
@@ -160,7 +160,7 @@ public final class Broker {
         this.messages = new PeerSabotage(bug, store, this::isNamedLeader);
         var definitions =
                 new GroupDefinitions(node(), () -> metadata, partitions, couriers.outgoing());
-        PipelineSetup pipeline = crc().pipeline();
+        PipelineSetup pipeline = controller().pipeline();
         this.pipelines =
                 new PipelineSabotage(
                         bug,
@@ -180,9 +180,9 @@ public final class Broker {
     }
 
     private ReplicaDirector direct(PlantedBug bug, GroupDefinitions definitions) {
-        Commands commands = new Commands(node(), life, around.wires.crc, around.audit, bug);
-        PipelineSetup pipeline = crc().pipeline();
-        LogTap sabotage = new NewsSabotage(bug, crc().ids(), life);
+        Commands commands = new Commands(node(), life, around.wires.port, around.audit, bug);
+        PipelineSetup pipeline = controller().pipeline();
+        LogTap sabotage = new NewsSabotage(bug, controller().ids(), life);
         LogTap tap =
                 (log, owner) ->
                         new AuditedLog(
@@ -235,10 +235,11 @@ public final class Broker {
      */
     private void register() {
         if (!director.isRegistered()) {
-            around.wires.crc.submit(
+            around.wires.port.submit(
                     node(),
                     () ->
-                            crc().started(
+                            controller()
+                                    .started(
                                             identity.node,
                                             identity.session,
                                             identity.incarnation,
@@ -256,14 +257,14 @@ public final class Broker {
     public void learned(int index) {
         if (index > heard + 1 && dice.chance(0.1)) {
             heard = index;
-            metadata = crc().state(index);
+            metadata = controller().state(index);
             director.onReplaced(terms.heard(metadata));
         }
         while (heard < index) {
             heard++;
-            metadata = crc().state(heard);
+            metadata = controller().state(heard);
             noticeTerms();
-            director.onEvents(terms.heard(metadata), terms.heard(crc().events(heard)));
+            director.onEvents(terms.heard(metadata), terms.heard(controller().events(heard)));
         }
     }
 
@@ -357,15 +358,15 @@ public final class Broker {
     }
 
     public @Nullable StreamController stream() {
-        return partitions.partition(crc().ids().stream());
+        return partitions.partition(controller().ids().stream());
     }
 
     public @Nullable StreamController letters() {
-        return partitions.partition(crc().ids().letters());
+        return partitions.partition(controller().ids().letters());
     }
 
     public @Nullable ConsumerController consumers() {
-        return partitions.consumersOf(crc().ids().stream());
+        return partitions.consumersOf(controller().ids().stream());
     }
 
     /** The access of producers and readers to the stream. */
@@ -375,7 +376,7 @@ public final class Broker {
 
     /** The leader of the stream, as far as this process knows, or null. */
     public @Nullable NodeId leader() {
-        return leader(crc().ids().stream());
+        return leader(controller().ids().stream());
     }
 
     /** The leader of a control group, as this process knows it. */
@@ -405,8 +406,8 @@ public final class Broker {
         return life;
     }
 
-    private SimCrc crc() {
-        return around.wires.crc.crc();
+    private SimController controller() {
+        return around.wires.port.controller();
     }
 
     /**

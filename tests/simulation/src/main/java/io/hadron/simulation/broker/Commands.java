@@ -7,7 +7,7 @@ import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.model.NodeId;
-import io.hadron.simulation.crc.CrcPort;
+import io.hadron.simulation.controller.ControllerPort;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.CrashPoint;
 import io.hadron.simulation.world.Life;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Sends the commands of one process to the controller. */
-record Commands(NodeId node, Life life, CrcPort port, Audit audit, PlantedBug bug)
+record Commands(NodeId node, Life life, ControllerPort port, Audit audit, PlantedBug bug)
         implements CommandSender {
 
     private static final int PATIENCE_MS = 700;
@@ -44,7 +44,7 @@ record Commands(NodeId node, Life life, CrcPort port, Audit audit, PlantedBug bu
         }
         port.submit(
                 node,
-                () -> port.crc().apply(command),
+                () -> port.controller().apply(command),
                 outcome -> life.run(() -> result.complete(new SubmitResult.Done(outcome))));
         life.after(PATIENCE_MS, () -> result.complete(new SubmitResult.Unknown("no answer")));
         return result;

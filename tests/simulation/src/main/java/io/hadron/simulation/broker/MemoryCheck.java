@@ -4,7 +4,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.replication.Backlog;
-import io.hadron.simulation.crc.SimGroup;
+import io.hadron.simulation.controller.SimGroup;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.hadron.proto.wire.TxRequest;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.broker.SimEvent;
-import io.hadron.simulation.crc.PipelineSetup;
+import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Life;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.hadron.simulation.client;
 
 import io.hadron.proto.wire.Verdict;
 import io.hadron.simulation.broker.SimRow;
-import io.hadron.simulation.crc.TableSetup;
+import io.hadron.simulation.controller.TableSetup;
 import io.hadron.simulation.history.Observation;
 import java.util.Objects;
 import java.util.function.LongSupplier;

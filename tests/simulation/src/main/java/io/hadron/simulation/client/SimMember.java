@@ -6,7 +6,7 @@ import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.MemberLink;
 import io.hadron.simulation.broker.MemberLink.Arrival;
 import io.hadron.simulation.broker.MemberLink.Verified;
-import io.hadron.simulation.crc.SimGroup;
+import io.hadron.simulation.controller.SimGroup;
 import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.history.Observation.SettleKind;
 import io.hadron.simulation.history.Observation.Settled;

@@ -13,7 +13,7 @@ import io.hadron.proto.wire.TxRequest.Then;
 import io.hadron.proto.wire.TxResponse;
 import io.hadron.proto.wire.Verdict;
 import io.hadron.simulation.broker.ChannelLink;
-import io.hadron.simulation.crc.TransactionSetup;
+import io.hadron.simulation.controller.TransactionSetup;
 import io.hadron.simulation.history.Observation.Resolved;
 import io.hadron.simulation.history.Observation.Transacted;
 import io.hadron.simulation.history.Observation.Written;

@@ -8,10 +8,10 @@ import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.Directory;
 import io.hadron.simulation.broker.MemoryCheck;
 import io.hadron.simulation.broker.Retention;
-import io.hadron.simulation.crc.CrcPort;
-import io.hadron.simulation.crc.GroupView;
-import io.hadron.simulation.crc.Load;
-import io.hadron.simulation.crc.SimCrc;
+import io.hadron.simulation.controller.ControllerPort;
+import io.hadron.simulation.controller.GroupView;
+import io.hadron.simulation.controller.Load;
+import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Crash;
@@ -43,7 +43,7 @@ public final class Cluster implements Directory {
     private final Faults faults;
     private final Dice dice;
     private final Links links;
-    private final CrcPort port;
+    private final ControllerPort port;
     private final Audit audit;
     private final Broker.Wiring around;
     private final TreeMap<NodeId, SimNode> nodes = new TreeMap<>();
@@ -68,16 +68,16 @@ public final class Cluster implements Directory {
         ids.forEach(id -> nodes.put(id, new SimNode(id)));
         this.present = ids;
         this.voters = new Voters(ids);
-        var crc =
-                new SimCrc(
+        var controller =
+                new SimController(
                         size.nodes(),
                         size.replicas(),
                         load,
                         load == Load.OUT_TABLE && dice.chance(0.5)
                                 ? Dedupe.IdKind.INTEGER
                                 : Dedupe.IdKind.TEXT);
-        this.port = new CrcPort(crc, scheduler, links, dice.split());
-        this.audit = new Audit(crc, this);
+        this.port = new ControllerPort(controller, scheduler, links, dice.split());
+        this.audit = new Audit(controller, this);
         var wires = new Broker.Wires(new Network(scheduler, faults), links, port);
         this.around = new Broker.Wiring(this, wires, audit, new Retention(), history, bug);
         nodes.values().forEach(this::start);
@@ -163,7 +163,7 @@ public final class Cluster implements Directory {
      * and the victim is no learner, since a stopped learner would never catch up.
      */
     void stopReplica(long group) {
-        GroupView view = port.crc().group(group);
+        GroupView view = port.controller().group(group);
         NodeId victim = dice.chance(0.7) ? view.leader() : dice.pick(view.replicas().members());
         Broker process = process(victim);
         ReplicaLog log = process == null ? null : process.replica(group);
@@ -197,7 +197,7 @@ public final class Cluster implements Directory {
 
     /** Adds a new node with an empty disk. */
     void join() {
-        var node = new SimNode(port.crc().register());
+        var node = new SimNode(port.controller().register());
         node.session = 0;
         nodes.put(node.id, node);
         present = Stream.concat(present.stream(), Stream.of(node.id)).toList();
@@ -212,7 +212,7 @@ public final class Cluster implements Directory {
 
     /** Sends the controller's decisions to the nodes, repeatedly, until every node has them. */
     private void spread() {
-        int latest = port.crc().index();
+        int latest = port.controller().index();
         for (SimNode node : nodes.values()) {
             Broker process = node.process;
             boolean due = node.toldIndex < latest || scheduler.now() - node.toldMs > TELL_AGAIN_MS;
@@ -285,7 +285,7 @@ public final class Cluster implements Directory {
      * The process on the node that currently leads the group according to the controller, or null.
      */
     public @Nullable Broker leader(long group) {
-        return process(port.crc().group(group).leader());
+        return process(port.controller().group(group).leader());
     }
 
     /** A replica that is open in the current process of its node. */
@@ -304,7 +304,7 @@ public final class Cluster implements Directory {
     public List<Replica> replicas() {
         var replicas = new ArrayList<Replica>();
         for (SimNode node : nodes.values()) {
-            for (long group : port.crc().groups()) {
+            for (long group : port.controller().groups()) {
                 Broker process = node.process;
                 ReplicaLog log = process == null ? null : process.replica(group);
                 if (process != null && log != null) {
@@ -320,7 +320,8 @@ public final class Cluster implements Directory {
         nodes.values().stream()
                 .map(node -> node.process)
                 .filter(Objects::nonNull)
-                .forEach(process -> new MemoryCheck(process, port.crc().consumerGroups()).check());
+                .forEach(process ->
+                        new MemoryCheck(process, port.controller().consumerGroups()).check());
     }
 
     /** Lists everything that is still waiting on any node. */
@@ -329,14 +330,15 @@ public final class Cluster implements Directory {
                 .map(node -> node.process)
                 .filter(Objects::nonNull)
                 .flatMap(process ->
-                        new MemoryCheck(process, port.crc().consumerGroups()).leftovers().stream())
+                        new MemoryCheck(process, port.controller().consumerGroups())
+                                .leftovers().stream())
                 .toList();
     }
 
     /** Whether every group is served in its latest term and all its replicas are equal. */
     public boolean isSettled() {
-        for (long group : port.crc().groups()) {
-            GroupView view = port.crc().group(group);
+        for (long group : port.controller().groups()) {
+            GroupView view = port.controller().group(group);
             Broker leader = leader(group);
             ReplicaLog leading = leader == null ? null : leader.replica(group);
             if (!view.learners().isEmpty() || leading == null || !leading.isServing()) {
@@ -358,7 +360,7 @@ public final class Cluster implements Directory {
     }
 
     /** The members of the controller, for a report. */
-    public String controller() {
+    public String describeController() {
         return voters + ", away: " + port.isAway();
     }
 
@@ -366,7 +368,7 @@ public final class Cluster implements Directory {
         return voters;
     }
 
-    public CrcPort port() {
+    public ControllerPort port() {
         return port;
     }
 

@@ -1,7 +1,7 @@
 package io.hadron.simulation.cluster;
 
-import io.hadron.simulation.crc.CrcView;
-import io.hadron.simulation.crc.GroupView;
+import io.hadron.simulation.controller.ControllerView;
+import io.hadron.simulation.controller.GroupView;
 
 /** Decides which losses the cluster can survive at the moment without breaking a promise. */
 final class Losses {
@@ -42,9 +42,9 @@ final class Losses {
      * lost data.
      */
     boolean isWholeWithout(SimNode node, int least) {
-        CrcView view = cluster.port().crc().latest();
+        ControllerView view = cluster.port().controller().latest();
         for (SimNode other : cluster.all()) {
-            CrcView.NodeSession known = view.sessions().get(other.id);
+            ControllerView.NodeSession known = view.sessions().get(other.id);
             boolean hasForgotten = known != null && known.incarnation() != other.incarnation;
             boolean isMissed = other.buried && other != node && isMember(view, other);
             if (hasForgotten || isMissed) {
@@ -54,7 +54,7 @@ final class Losses {
         return view.groups().values().stream().allMatch(g -> isWholeWithout(node, least, g));
     }
 
-    private static boolean isMember(CrcView view, SimNode node) {
+    private static boolean isMember(ControllerView view, SimNode node) {
         return view.groups().values().stream()
                 .anyMatch(g ->
                         g.replicas().contains(node.id)

@@ -5,7 +5,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeMode;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.simulation.broker.Broker;
-import io.hadron.simulation.crc.GroupView;
+import io.hadron.simulation.controller.GroupView;
 import io.hadron.simulation.world.Crash;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Faults;
@@ -59,7 +59,7 @@ public final class Nemesis {
         plan(CHANGES * mixture.control().changes(), this::change);
         plan(
                 mixture.disks().stops(),
-                () -> cluster.stopReplica(dice.pick(cluster.port().crc().groups())));
+                () -> cluster.stopReplica(dice.pick(cluster.port().controller().groups())));
         if (steward.balances()) {
             plan(mixture.size().turnover(), turnover::happen);
         }
@@ -148,13 +148,13 @@ public final class Nemesis {
 
     private void newTerm() {
         List<Long> family = dice.pick(steward.families());
-        List<NodeId> candidates = cluster.port().crc().group(family.getFirst()).candidates();
+        List<NodeId> candidates = cluster.port().controller().group(family.getFirst()).candidates();
         if (candidates.isEmpty()) {
             return;
         }
         long group = family.getFirst();
-        GroupView view = cluster.port().crc().group(group);
-        cluster.port().crc().startTerm(group, view.term(), dice.pick(candidates));
+        GroupView view = cluster.port().controller().group(group);
+        cluster.port().controller().startTerm(group, view.term(), dice.pick(candidates));
     }
 
     /** Replaces, adds or removes replicas of a group. Some changes are cancelled half-way. */
@@ -164,7 +164,8 @@ public final class Nemesis {
             return;
         }
         List<Long> family = dice.pick(steward.families());
-        List<NodeId> members = cluster.port().crc().group(family.getFirst()).replicas().members();
+        List<NodeId> members =
+                cluster.port().controller().group(family.getFirst()).replicas().members();
         List<NodeId> spare = cluster.nodes().stream().filter(n -> !members.contains(n)).toList();
         boolean swap = spare.size() >= 2 && dice.chance(0.5);
         int adds = swap ? 2 : Math.min(spare.size(), dice.between(0, 2));
@@ -185,7 +186,7 @@ public final class Nemesis {
         if (dice.chance(0.3)) {
             long group = dice.pick(steward.families()).getFirst();
             cluster.port()
-                    .crc()
+                    .controller()
                     .replicas(
                             group,
                             dice.between(
@@ -200,7 +201,7 @@ public final class Nemesis {
     }
 
     private void mode(NodeId node, NodeMode mode) {
-        cluster.port().crc().apply(new MetadataCommand.SetNodeMode(node, mode));
+        cluster.port().controller().apply(new MetadataCommand.SetNodeMode(node, mode));
     }
 
     private List<NodeId> some(List<NodeId> nodes, int count) {

@@ -60,7 +60,7 @@ final class Seat {
         if (now != null && !now.life().isOver() && !now.life().isPaused() && isAble(now.node())) {
             cluster.voters()
                     .review(
-                            cluster.port().crc().state(),
+                            cluster.port().controller().state(),
                             now.node(),
                             node -> alive(node) != null,
                             now.life().now());
@@ -164,7 +164,7 @@ final class Seat {
 
     /** The ends of all logs, except on replicas that have failed as leaders. */
     Map<NodeId, Map<ControlGroupId, LogEnd>> survey() {
-        return leaders.withoutFailed(cluster.port().crc().state(), answers());
+        return leaders.withoutFailed(cluster.port().controller().state(), answers());
     }
 
     /**
@@ -176,7 +176,7 @@ final class Seat {
         boolean wrong = dice.chance(0.3);
         for (Broker witness : witnesses()) {
             var ends = new HashMap<ControlGroupId, LogEnd>();
-            for (long group : cluster.port().crc().groups()) {
+            for (long group : cluster.port().controller().groups()) {
                 ReplicaLog log = witness.replica(group);
                 if (log != null && !witness.hasGivenUp(group)) {
                     LogSummary summary = log.summary();

@@ -11,11 +11,11 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicaSet;
-import io.hadron.simulation.crc.GroupView;
-import io.hadron.simulation.crc.PipelineSetup;
-import io.hadron.simulation.crc.SimCrc;
-import io.hadron.simulation.crc.TableSetup;
-import io.hadron.simulation.crc.TransactionSetup;
+import io.hadron.simulation.controller.GroupView;
+import io.hadron.simulation.controller.PipelineSetup;
+import io.hadron.simulation.controller.SimController;
+import io.hadron.simulation.controller.TableSetup;
+import io.hadron.simulation.controller.TransactionSetup;
 import io.hadron.simulation.sabotage.GroupIds;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -69,8 +69,8 @@ public final class Steward {
         scheduler.after(ROUND_MS, this::round);
     }
 
-    private SimCrc crc() {
-        return cluster.port().crc();
+    private SimController controller() {
+        return cluster.port().controller();
     }
 
     private void round() {
@@ -100,26 +100,27 @@ public final class Steward {
 
     /** Replaces leaders on lost nodes, and reports nodes that are reachable again. */
     private void judge() {
-        for (JudgeEffect effect : seat.judge(crc().state(), scheduler.now())) {
+        for (JudgeEffect effect : seat.judge(controller().state(), scheduler.now())) {
             switch (effect) {
                 case JudgeEffect.Depose lost ->
-                        LeaderChoice.commands(crc().state(), lost.nodes(), seat.survey(), inUse())
-                                .forEach(crc()::apply);
+                        LeaderChoice.commands(
+                                        controller().state(), lost.nodes(), seat.survey(), inUse())
+                                .forEach(controller()::apply);
                 case JudgeEffect.Restore back ->
-                        crc().apply(new NodeReachable(back.node(), back.session()));
+                        controller().apply(new NodeReachable(back.node(), back.session()));
                 case JudgeEffect.Isolated _ -> seat.leave();
             }
         }
         // Acts only on findings of two rounds in a row.
-        List<TermChange> cutOff = LeaderChoice.cutOff(crc().state(), seat::isConnected);
+        List<TermChange> cutOff = LeaderChoice.cutOff(controller().state(), seat::isConnected);
         List<TermChange> due = cutOff.stream().filter(suspected::contains).toList();
         suspected = cutOff;
         if (!due.isEmpty()) {
-            crc().apply(new StartTerms(due));
+            controller().apply(new StartTerms(due));
         }
-        List<TermChange> idle = seat.idleLeaders(crc().state(), scheduler.now());
+        List<TermChange> idle = seat.idleLeaders(controller().state(), scheduler.now());
         if (!idle.isEmpty() && bug != PlantedBug.V1_IDLE_LEADERS_STAY) {
-            crc().apply(new StartTerms(idle));
+            controller().apply(new StartTerms(idle));
         }
     }
 
@@ -128,14 +129,14 @@ public final class Steward {
      * than one command.
      */
     private Set<ControlGroupId> inUse() {
-        return crc().state().controlGroups().stream()
+        return controller().state().controlGroups().stream()
                 .map(ControlGroup::id)
                 .filter(id -> id.value() % 2 == 0)
                 .collect(Collectors.toSet());
     }
 
     private List<MetadataCommand> plan() {
-        return Rebalancer.plan(crc().state(), limits, seat.inSync(crc().state()));
+        return Rebalancer.plan(controller().state(), limits, seat.inSync(controller().state()));
     }
 
     /**
@@ -145,35 +146,36 @@ public final class Steward {
     private void balance() {
         for (MetadataCommand command : plan()) {
             if (balances) {
-                crc().apply(command);
+                controller().apply(command);
             } else if (command instanceof StartTerms terms) {
                 var needed = terms.changes().stream().filter(this::lacksLeader).toList();
                 if (!needed.isEmpty()) {
-                    crc().apply(new StartTerms(needed));
+                    controller().apply(new StartTerms(needed));
                 }
             }
         }
     }
 
     private boolean lacksLeader(TermChange change) {
-        ControlGroup group = Objects.requireNonNull(crc().state().controlGroup(change.group()));
-        return !crc().isUp(group.leader())
+        ControlGroup group =
+                Objects.requireNonNull(controller().state().controlGroup(change.group()));
+        return !controller().isUp(group.leader())
                 || !group.counts(group.leader())
                 || (group.establishedTerm() > 0 && !group.countsForRecovery(group.leader()));
     }
 
     private void electUncleanly(List<Long> family) {
         long group = family.getFirst();
-        GroupView view = crc().group(group);
+        GroupView view = controller().group(group);
         ReplicaSet base = view.establishedReplicas();
         var alive = base.members().stream().filter(n -> cluster.process(n) != null).toList();
         if (alive.isEmpty() || alive.size() >= base.majority()) {
             return;
         }
         base.members().stream()
-                .filter(n -> !alive.contains(n) && crc().isUp(n))
-                .forEach(n -> crc().lost(n, group, null));
-        crc().force(group, alive.getFirst());
+                .filter(n -> !alive.contains(n) && controller().isUp(n))
+                .forEach(n -> controller().lost(n, group, null));
+        controller().force(group, alive.getFirst());
     }
 
     /** Requests a replica change. Ignored if the family already has one in progress. */
@@ -192,7 +194,7 @@ public final class Steward {
         boolean ready = true;
         boolean done = true;
         for (long group : change.family()) {
-            GroupView view = crc().group(group);
+            GroupView view = controller().group(group);
             done &= view.replicas().members().containsAll(change.add());
             done &= change.remove().stream().noneMatch(view.replicas()::contains);
             ready &= view.isEstablished();
@@ -204,14 +206,14 @@ public final class Steward {
             changes.remove(change);
             return;
         }
-        change.add().forEach(node -> crc().addLearner(first, node));
+        change.add().forEach(node -> controller().addLearner(first, node));
         if (ready && dice.chance(0.5)) {
             changeSet(first, change);
         }
     }
 
     private void changeSet(long group, Change change) {
-        GroupView view = crc().group(group);
+        GroupView view = controller().group(group);
         var members = new TreeSet<>(view.replicas().members());
         members.addAll(change.add());
         change.remove().forEach(members::remove);
@@ -219,7 +221,7 @@ public final class Steward {
         if (!candidates.isEmpty()) {
             boolean stays = candidates.contains(view.leader()) && dice.chance(0.3);
             NodeId leader = stays ? view.leader() : dice.pick(candidates);
-            crc().changeSet(group, new ReplicaSet(List.copyOf(members)), leader);
+            controller().changeSet(group, new ReplicaSet(List.copyOf(members)), leader);
             if (dice.chance(0.5)) {
                 scheduler.after(dice.between(5, 100), () -> interrupt(group));
             }
@@ -228,21 +230,21 @@ public final class Steward {
 
     /** Starts another term while the one with the new replica set may not be established yet. */
     private void interrupt(long group) {
-        GroupView view = crc().group(group);
+        GroupView view = controller().group(group);
         if (!cluster.port().isAway() && !view.candidates().isEmpty()) {
-            crc().startTerm(group, view.term(), dice.pick(view.candidates()));
+            controller().startTerm(group, view.term(), dice.pick(view.candidates()));
         }
     }
 
     /** Removes learners that no requested change needs. */
     private void dismissLearners(List<Long> family) {
         long group = family.getFirst();
-        for (NodeId learner : crc().group(group).learners().members()) {
+        for (NodeId learner : controller().group(group).learners().members()) {
             boolean wanted =
                     changes.stream()
                             .anyMatch(c -> c.family().equals(family) && c.add().contains(learner));
             if (!wanted) {
-                crc().removeLearner(group, learner);
+                controller().removeLearner(group, learner);
             }
         }
     }
@@ -252,21 +254,21 @@ public final class Steward {
      * partition.
      */
     List<List<Long>> families() {
-        GroupIds ids = crc().ids();
+        GroupIds ids = controller().ids();
         List<List<Long>> all =
                 new ArrayList<>(
                         List.of(List.of(ids.stream(), ids.consumers()), List.of(ids.letters())));
-        TransactionSetup more = crc().transactions();
+        TransactionSetup more = controller().transactions();
         if (more != null) {
             all.add(List.of(more.ledger(), more.ledgerConsumers()));
             all.add(List.of(more.controller()));
         }
-        PipelineSetup pipeline = crc().pipeline();
+        PipelineSetup pipeline = controller().pipeline();
         if (pipeline != null) {
             all.add(List.of(pipeline.input(), pipeline.consumers()));
             all.add(List.of(pipeline.controller()));
         }
-        TableSetup table = crc().table();
+        TableSetup table = controller().table();
         if (table != null) {
             all.add(List.of(table.partition(), table.consumers()));
         }
@@ -280,7 +282,7 @@ public final class Steward {
     /** Whether all requested changes are done and the balancer has nothing left to do. */
     public boolean isIdle() {
         return changes.isEmpty()
-                && cluster.voters().areSettled(crc().state())
+                && cluster.voters().areSettled(controller().state())
                 && (!balances || plan().isEmpty());
     }
 }

@@ -6,7 +6,7 @@ import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeMode;
-import io.hadron.simulation.crc.SimCrc;
+import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Scheduler;
 import java.util.List;
@@ -32,8 +32,8 @@ final class Turnover {
         this.dice = dice;
     }
 
-    private SimCrc crc() {
-        return cluster.port().crc();
+    private SimController controller() {
+        return cluster.port().controller();
     }
 
     /**
@@ -44,7 +44,7 @@ final class Turnover {
         NodeId node = dice.pick(cluster.nodes());
         boolean joins = dice.chance(0.7);
         boolean dies = dice.chance(0.5);
-        boolean isMember = crc().state().node(node) != null;
+        boolean isMember = controller().state().node(node) != null;
         if (cluster.port().isAway() || !isMember || leaving.contains(node)) {
             return;
         }
@@ -68,13 +68,13 @@ final class Turnover {
     private void remove(NodeId node, boolean alive) {
         if (!cluster.port().isAway()) {
             if (alive) {
-                crc().apply(new SetNodeMode(node, NodeMode.DRAINING));
+                controller().apply(new SetNodeMode(node, NodeMode.DRAINING));
             }
             // The operator waits while a living node is unreachable, because it may still hold
             // data.
-            boolean asks = !alive || crc().isUp(node);
+            boolean asks = !alive || controller().isUp(node);
             if (asks
-                    && crc().apply(new RemoveNode(node, false, "", 0))
+                    && controller().apply(new RemoveNode(node, false, "", 0))
                             instanceof MetadataOutcome.NodeGone) {
                 leaving.remove(node);
                 // A removed process keeps running until it learns of the removal.
@@ -99,13 +99,13 @@ final class Turnover {
      * departures can complete.
      */
     void finish() {
-        var members = crc().state().nodes().stream().map(NodeInfo::id).toList();
-        if (leaving.isEmpty() && members.size() == crc().registered()) {
+        var members = controller().state().nodes().stream().map(NodeInfo::id).toList();
+        if (leaving.isEmpty() && members.size() == controller().registered()) {
             return; // no node has ever left
         }
         List<NodeId> staying = members.stream().filter(n -> !leaving.contains(n)).toList();
-        staying.forEach(node -> crc().apply(new SetNodeMode(node, NodeMode.ACTIVE)));
-        for (int count = staying.size(); count < crc().mostReplicas(); count++) {
+        staying.forEach(node -> controller().apply(new SetNodeMode(node, NodeMode.ACTIVE)));
+        for (int count = staying.size(); count < controller().mostReplicas(); count++) {
             cluster.join();
         }
     }

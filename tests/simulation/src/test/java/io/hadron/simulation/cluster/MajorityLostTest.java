@@ -8,7 +8,7 @@ import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
-import io.hadron.simulation.crc.Load;
+import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -74,36 +74,37 @@ class MajorityLostTest {
         var ids = new AtomicLong();
         List.of("producer1", "producer2", "producer3").forEach(name -> produce(name, ids));
         runUntil(1_500, () -> {});
-        var crc = cluster.port().crc();
-        long stream = crc.ids().stream();
-        NodeId leader = crc.group(stream).leader();
+        var controller = cluster.port().controller();
+        long stream = controller.ids().stream();
+        NodeId leader = controller.group(stream).leader();
         NodeId survivor =
                 leaderSurvives
                         ? leader
-                        : crc.group(stream).replicas().members().stream()
+                        : controller.group(stream).replicas().members().stream()
                                 .filter(node -> !node.equals(leader))
                                 .findFirst()
                                 .orElseThrow();
         assertThat(replica(leader, stream).isServing()).isTrue();
-        assertThat(crc.force(stream, survivor))
+        assertThat(controller.force(stream, survivor))
                 .as("a majority is up")
                 .isInstanceOf(MetadataOutcome.Rejected.class);
 
-        crc.group(stream).replicas().members().stream()
+        controller.group(stream).replicas().members().stream()
                 .filter(node -> !node.equals(survivor))
                 .forEach(cluster::bury);
         long held = replica(survivor, stream).endOffset();
-        long term = crc.group(stream).established();
+        long term = controller.group(stream).established();
         runUntil(
                 60_000,
                 () ->
-                        assertThat(crc.group(stream).established())
+                        assertThat(controller.group(stream).established())
                                 .as("no term is established by a minority")
                                 .isEqualTo(term));
         long committed = replica(survivor, stream).committedEnd();
 
-        assertThat(crc.force(stream, survivor)).isInstanceOf(MetadataOutcome.RecoveryForced.class);
-        assertThat(crc.state().audit())
+        assertThat(controller.force(stream, survivor))
+                .isInstanceOf(MetadataOutcome.RecoveryForced.class);
+        assertThat(controller.state().audit())
                 .singleElement()
                 .satisfies(record -> {
                     assertThat(record.action()).isEqualTo(AuditRecord.Action.FORCED_RECOVERY);
@@ -114,7 +115,7 @@ class MajorityLostTest {
                 });
         produce("later", ids);
         runUntil(65_000, () -> {});
-        for (long group : List.of(stream, crc.ids().consumers())) {
+        for (long group : List.of(stream, controller.ids().consumers())) {
             assertThat(replica(survivor, group).isServing()).as("group %d", group).isTrue();
         }
         ReplicaLog log = replica(survivor, stream);

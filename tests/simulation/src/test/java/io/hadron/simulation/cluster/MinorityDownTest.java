@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
-import io.hadron.simulation.crc.Load;
+import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -52,7 +52,7 @@ class MinorityDownTest {
             cluster =
                     new Cluster(
                             scheduler, faults, dice.split(), history, PlantedBug.NONE, Load.PLAIN);
-            stream = cluster.port().crc().ids().stream();
+            stream = cluster.port().controller().ids().stream();
             new Steward(cluster, scheduler, dice.split(), PlantedBug.NONE, false);
             var around =
                     new Surroundings(scheduler, cluster.clients(), cluster, history, dice.split());
@@ -78,7 +78,7 @@ class MinorityDownTest {
         }
 
         void bringAbout(Loss loss) {
-            var view = cluster.port().crc().group(stream);
+            var view = cluster.port().controller().group(stream);
             NodeId leader = view.leader();
             switch (loss) {
                 case FOLLOWER_DIES ->

@@ -8,7 +8,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
-import io.hadron.simulation.crc.Load;
+import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Crash;
@@ -86,7 +86,7 @@ class PowerCutAloneTest {
             produce("before");
             awaitServing();
             runUntil(scheduler.now() + dice.between(1, 1_000));
-            long stream = cluster.port().crc().ids().stream();
+            long stream = cluster.port().controller().ids().stream();
             long committed = log().committedEnd();
             Map<Long, ByteBuffer> before = batches(stream, committed);
             cluster.kill(ONLY, Crash.Kind.POWER);
@@ -117,15 +117,15 @@ class PowerCutAloneTest {
             Broker process = cluster.process(ONLY);
             return process != null
                     && List.of(
-                                    cluster.port().crc().ids().stream(),
-                                    cluster.port().crc().ids().consumers())
+                                    cluster.port().controller().ids().stream(),
+                                    cluster.port().controller().ids().consumers())
                             .stream()
                             .map(process::replica)
                             .allMatch(log -> log != null && log.isServing());
         }
 
         private void checkRecord() {
-            var audit = cluster.port().crc().state().audit();
+            var audit = cluster.port().controller().state().audit();
             if (always) {
                 assertThat(audit).isEmpty();
             } else {
@@ -156,7 +156,8 @@ class PowerCutAloneTest {
 
         private ReplicaLog log() {
             Broker process = Objects.requireNonNull(cluster.process(ONLY));
-            return Objects.requireNonNull(process.replica(cluster.port().crc().ids().stream()));
+            return Objects.requireNonNull(
+                    process.replica(cluster.port().controller().ids().stream()));
         }
 
         private void produce(String name) {

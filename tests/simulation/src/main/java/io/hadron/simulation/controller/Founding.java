@@ -1,4 +1,4 @@
-package io.hadron.simulation.crc;
+package io.hadron.simulation.controller;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;

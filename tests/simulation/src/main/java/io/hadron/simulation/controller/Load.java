@@ -1,4 +1,4 @@
-package io.hadron.simulation.crc;
+package io.hadron.simulation.controller;
 
 /**
  * The objects and clients of a run. Each load includes the plain one, and out tables include

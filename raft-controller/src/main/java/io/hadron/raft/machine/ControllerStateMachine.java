@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Any failure while applying is fatal. Ratis would log the failure and continue, and the states
  * of the nodes would differ.
  */
-public final class CrcStateMachine extends BaseStateMachine {
+public final class ControllerStateMachine extends BaseStateMachine {
     private final MetadataStore store;
     private final ControllerListener listener;
     private final MachineEvents events;
@@ -71,7 +71,7 @@ public final class CrcStateMachine extends BaseStateMachine {
     /** The last applied entry when the store was opened; index -1 for an empty store. */
     private final TermIndex opened;
 
-    public CrcStateMachine(
+    public ControllerStateMachine(
             MetadataStore store,
             ControllerListener listener,
             MachineEvents events,

@@ -4,6 +4,6 @@
  * simulated.
  */
 @NullMarked
-package io.hadron.simulation.crc;
+package io.hadron.simulation.controller;
 
 import org.jspecify.annotations.NullMarked;

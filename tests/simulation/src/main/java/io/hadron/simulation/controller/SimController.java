@@ -1,4 +1,4 @@
-package io.hadron.simulation.crc;
+package io.hadron.simulation.controller;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.GroupTerm;
@@ -20,8 +20,8 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.replication.ReplicaSet;
-import io.hadron.simulation.crc.CrcView.NodeSession;
-import io.hadron.simulation.crc.GroupView.Members;
+import io.hadron.simulation.controller.ControllerView.NodeSession;
+import io.hadron.simulation.controller.GroupView.Members;
 import io.hadron.simulation.sabotage.GroupIds;
 import io.hadron.simulation.world.Trace;
 import java.util.ArrayList;
@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the cluster controller: the real state machine, with the history of all its states.
- * {@link CrcPort} adds the network.
+ * {@link ControllerPort} adds the network.
  */
-public final class SimCrc {
+public final class SimController {
 
     private record Term(long group, long term) {}
 
@@ -54,12 +54,12 @@ public final class SimCrc {
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
     private final Set<Term> everEstablished = new HashSet<>();
-    private CrcView view;
+    private ControllerView view;
     private MetadataState state;
     private int registered;
 
     /** Creates the initial nodes and groups; see {@link Founding}. */
-    public SimCrc(int nodes, int replicas, Load load, Dedupe.IdKind idKind) {
+    public SimController(int nodes, int replicas, Load load, Dedupe.IdKind idKind) {
         var founding = new Founding(nodes, replicas);
         this.transactions = load.hasMovers() ? founding.addTransactions(replicas) : null;
         this.table = load == Load.OUT_TABLE ? founding.addTable(replicas, idKind) : null;
@@ -90,7 +90,7 @@ public final class SimCrc {
         return transition.outcome();
     }
 
-    private CrcView changed(List<MetadataEvent> events) {
+    private ControllerView changed(List<MetadataEvent> events) {
         decisions.add(new Decision(state, events));
         var groups = new TreeMap<Long, GroupView>();
         for (ControlGroup group : state.controlGroups()) {
@@ -102,7 +102,7 @@ public final class SimCrc {
                 .forEach(node ->
                         sessions.put(
                                 node.id(), new NodeSession(node.session(), node.incarnation())));
-        return new CrcView(groups, sessions);
+        return new ControllerView(groups, sessions);
     }
 
     private static GroupView view(ControlGroup group) {
@@ -124,7 +124,7 @@ public final class SimCrc {
         return latest().group(group);
     }
 
-    public CrcView latest() {
+    public ControllerView latest() {
         return view;
     }
 

@@ -1,4 +1,4 @@
-package io.hadron.simulation.crc;
+package io.hadron.simulation.controller;
 
 import io.hadron.core.model.NodeId;
 import java.util.SortedMap;
@@ -9,7 +9,8 @@ import java.util.SortedMap;
  * @param groups control groups by id
  * @param sessions the latest registered process of each node
  */
-public record CrcView(SortedMap<Long, GroupView> groups, SortedMap<NodeId, NodeSession> sessions) {
+public record ControllerView(
+        SortedMap<Long, GroupView> groups, SortedMap<NodeId, NodeSession> sessions) {
 
     /** A registered process, and the incarnation of its store. */
     public record NodeSession(long session, long incarnation) {}

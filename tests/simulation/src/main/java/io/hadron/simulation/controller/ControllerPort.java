@@ -1,4 +1,4 @@
-package io.hadron.simulation.crc;
+package io.hadron.simulation.controller;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.simulation.world.Dice;
@@ -10,24 +10,24 @@ import java.util.function.Supplier;
 /**
  * The connection to the cluster controller. Commands may be lost, or be applied without an answer.
  */
-public final class CrcPort {
+public final class ControllerPort {
 
-    private final SimCrc crc;
+    private final SimController controller;
     private final Scheduler scheduler;
     private final Links links;
     private final Dice dice;
     private long awayUntil;
 
-    public CrcPort(SimCrc crc, Scheduler scheduler, Links links, Dice dice) {
-        this.crc = crc;
+    public ControllerPort(SimController controller, Scheduler scheduler, Links links, Dice dice) {
+        this.controller = controller;
         this.scheduler = scheduler;
         this.links = links;
         this.dice = dice;
     }
 
     /** The controller's state, for direct access without the network. */
-    public SimCrc crc() {
-        return crc;
+    public SimController controller() {
+        return controller;
     }
 
     /** Leaves the controller without a leader for a while. */
