@@ -41,7 +41,7 @@ final class TaskLines {
 
     private final RecordJson records;
 
-    /** A line of the program: either more time, or its result. */
+    /** One output line of the handler: a time extension or a result. */
     record Answer(@Nullable Duration extension, @Nullable StageOutcome outcome, boolean named) {}
 
     TaskLines(boolean jsonValues) {

@@ -16,20 +16,18 @@ import java.util.List;
 final class SnapshotCodec {
 
     /**
-     * Every delivery has counted as an attempt. Used whenever possible, because older builds read
-     * only this version.
+     * Version 1: every delivery is counted as an attempt. Used whenever possible, because older
+     * builds read only this version.
      */
     private static final int ALL_COUNTED = 1;
 
-    /** Some deliveries do not count as an attempt yet. */
+    /** Version 2: adds deliveries that are not counted as attempts yet. */
     private static final int SOME_UNCOUNTED = 2;
 
-    /** As version 2, with the locks after each group. Written only while there are locks. */
+    /** Version 3: adds the locks after each group. Written only while there are locks. */
     private static final int SOME_LOCKED = 3;
 
-    /**
-     * As version 3, with ordering, lanes and delayed messages. Written only while a group has any.
-     */
+    /** Version 4: adds ordering, lanes and delayed messages. Written only while a group has any. */
     private static final int SOME_HELD_BACK = 4;
 
     private SnapshotCodec() {}

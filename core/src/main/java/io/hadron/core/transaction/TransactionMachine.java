@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * OPEN --rollBack, or the end of the term--> ROLLED_BACK
  * </pre>
  *
- * <p>Every answer stays true if this leader is deposed and does not know it: it speaks only of ids
- * that no later leader can give out.
+ * <p>Every answer stays true if this leader is deposed and does not know it. It answers only for
+ * ids that it leased; later leaders never reuse them.
  */
 public final class TransactionMachine {
     /** A commit is sent again after 2, 4, 8 and so on ticks, and then at this interval. */

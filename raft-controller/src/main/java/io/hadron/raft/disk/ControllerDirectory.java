@@ -36,8 +36,8 @@ import org.apache.ratis.server.protocol.TermIndex;
  * the node has acknowledged anything. It becomes {@code formed} before the first entry is applied.
  *
  * <p>A file {@code jump} names the last entry in the newest state that was fetched as a whole; the
- * log need not contain earlier entries. A file {@code forced} exists during a forced takeover of
- * the cluster. If the takeover is interrupted, terms and ids may have been given out twice, and the
+ * log need not contain earlier entries. A file {@code forced} exists during a forced recovery of
+ * the cluster. If the recovery is interrupted, terms and ids may have been given out twice, and the
  * node must not serve.
  */
 public final class ControllerDirectory {
@@ -134,7 +134,7 @@ public final class ControllerDirectory {
     }
 
     /**
-     * Records the start of a forced takeover.
+     * Records the start of a forced recovery.
      *
      * @param lost the nodes that are given up
      */
@@ -142,7 +142,7 @@ public final class ControllerDirectory {
         write(FORCED, lost.stream().map(NodeId::toString).collect(Collectors.joining(" ")));
     }
 
-    /** The nodes that an unfinished takeover gives up. */
+    /** The nodes that an interrupted forced recovery removes. */
     public Set<NodeId> givenUp() throws IOException {
         Set<NodeId> lost = new TreeSet<>();
         if (isForced()) {
@@ -155,7 +155,7 @@ public final class ControllerDirectory {
         return lost;
     }
 
-    /** Records that the takeover is complete, or no longer needed. */
+    /** Records that the forced recovery is complete, or no longer needed. */
     public void endForce() throws IOException {
         Files.deleteIfExists(dir.resolve(FORCED));
         sync(dir);

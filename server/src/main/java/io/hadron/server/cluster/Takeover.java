@@ -17,10 +17,11 @@ final class Takeover {
 
     private Takeover() {}
 
-    /** Returns false if a leader does not serve yet at the deadline, a value of System.nanoTime. */
-    static boolean await(Supplier<MetadataView> metadata, List<NewLeader> leaders, long deadline)
+    /** Waits until all leaders serve. Returns false after {@code deadlineNanos}. */
+    static boolean await(
+            Supplier<MetadataView> metadata, List<NewLeader> leaders, long deadlineNanos)
             throws InterruptedException {
-        return await(() -> areServed(metadata.get(), leaders), deadline);
+        return await(() -> areServed(metadata.get(), leaders), deadlineNanos);
     }
 
     /** The pause between the groups in use and the idle ones. */
@@ -37,9 +38,10 @@ final class Takeover {
                 });
     }
 
-    static boolean await(BooleanSupplier condition, long deadline) throws InterruptedException {
+    static boolean await(BooleanSupplier condition, long deadlineNanos)
+            throws InterruptedException {
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
+            if (System.nanoTime() > deadlineNanos) {
                 return false;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);

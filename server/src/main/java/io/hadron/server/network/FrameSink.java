@@ -24,7 +24,7 @@ interface FrameSink {
      *
      * @param headBytes prefix and header, on the heap
      * @param payload null if empty; the sink takes over the reference
-     * @param reserved bytes that the sink must release on the account
+     * @param reserved bytes that the sink must return to the connection's inbound budget
      * @throws FrameException if the header is malformed; the sink has released the memory
      */
     void frame(FrameHead head, ByteBuffer headBytes, @Nullable ByteBuf payload, long reserved)

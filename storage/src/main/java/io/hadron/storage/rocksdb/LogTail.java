@@ -128,7 +128,7 @@ final class LogTail {
         return torn;
     }
 
-    /** The first gap, or null. */
+    /** The first place where the write-ahead log lacks changes, or null. */
     @Nullable Gap gap() {
         return gap;
     }

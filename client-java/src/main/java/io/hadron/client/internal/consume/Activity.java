@@ -31,8 +31,8 @@ final class Activity {
     }
 
     /**
-     * Returns whether messages of a delivery may have gone back to the group. Messages that have
-     * just arrived cannot have.
+     * Returns whether messages of a delivery may have gone back to the group. False for messages
+     * that have just arrived.
      */
     boolean mayHaveLost(long delivery, long arrivedNanos) {
         long now = System.nanoTime();

@@ -56,7 +56,7 @@ public final class TopicChecker {
         return problems;
     }
 
-    /** Checks N2, and that no request was handled twice. */
+    /** Checks that each NO_RESPONDER was true, and that no request was handled twice. */
     public static List<String> requests(Collection<Asked> requests) {
         List<String> problems = new ArrayList<>();
         for (Asked asked : requests) {

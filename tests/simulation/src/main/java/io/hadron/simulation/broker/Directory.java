@@ -14,7 +14,7 @@ public interface Directory {
     /** The current process of a node, or null. */
     @Nullable Broker process(NodeId node);
 
-    /** The part of a node's disk that survives every crash that the sync mode covers. */
+    /** The data that is durable under the node's sync mode. */
     DiskView durable(NodeId node);
 
     /** Everything on a node's disk, synced or not. */
