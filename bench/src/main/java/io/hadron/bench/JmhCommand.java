@@ -1,6 +1,7 @@
 package io.hadron.bench;
 
 import io.hadron.bench.jmh.Microbenchmarks;
+import io.hadron.bench.output.FormOption;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

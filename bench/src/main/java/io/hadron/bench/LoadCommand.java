@@ -9,6 +9,7 @@ import io.hadron.bench.load.LoadSpec;
 import io.hadron.bench.load.ProduceLoad;
 import io.hadron.bench.load.Stopwatch;
 import io.hadron.bench.load.TransactLoad;
+import io.hadron.bench.output.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,6 +2,7 @@ package io.hadron.bench;
 
 import io.hadron.bench.load.Marker;
 import io.hadron.bench.load.Stopwatch;
+import io.hadron.bench.output.Form;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -9,11 +10,6 @@ import picocli.CommandLine.Option;
 
 /** The options for the output of a result. */
 final class OutputOptions {
-    /** Output formats. */
-    enum Form {
-        TABLE,
-        JSON
-    }
 
     @Option(
             names = {"-o", "--output"},

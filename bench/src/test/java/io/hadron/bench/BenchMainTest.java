@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hadron.bench.load.Arrival;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.LoadResult;
+import io.hadron.bench.output.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

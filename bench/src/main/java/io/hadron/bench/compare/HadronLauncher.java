@@ -151,7 +151,7 @@ final class HadronLauncher implements Launcher {
     @Override
     public List<String> loadCommand() {
         List<String> command = Launcher.java(System.getProperty("java.class.path"), LOAD_JVM);
-        command.add("io.hadron.bench.BenchMain");
+        command.add(LOAD_MAIN);
         return command;
     }
 

@@ -1,6 +1,5 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.BenchMain;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -197,7 +196,7 @@ final class KafkaLauncher implements Launcher {
         // client. Kafka's jars come first, so that it gets its own versions of shared libraries.
         String own = System.getProperty("java.class.path");
         List<String> command = Launcher.java(libraries + "/*:" + own, LOAD_JVM);
-        command.add(BenchMain.class.getName());
+        command.add(LOAD_MAIN);
         return command;
     }
 

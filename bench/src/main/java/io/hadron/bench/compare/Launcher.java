@@ -12,6 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Starts a kind of broker, and builds the commands of its load processes. */
 interface Launcher {
+    /** The main class of a load process. */
+    String LOAD_MAIN = "io.hadron.bench.BenchMain";
+
     /** Heap settings of a measured broker. */
     List<String> HEAP = List.of("-Xms1g", "-Xmx1g");
 

@@ -1,8 +1,8 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.Json;
 import io.hadron.bench.load.LoadResult;
 import io.hadron.bench.load.Marker;
+import io.hadron.bench.output.Json;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.BenchMain;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,7 +111,7 @@ final class NatsLauncher implements Launcher {
                 Launcher.java(
                         System.getProperty("java.class.path") + ":" + libraries + "/*",
                         KafkaLauncher.LOAD_JVM);
-        command.add(BenchMain.class.getName());
+        command.add(LOAD_MAIN);
         return command;
     }
 

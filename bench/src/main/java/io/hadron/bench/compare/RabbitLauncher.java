@@ -1,6 +1,5 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.BenchMain;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -138,7 +137,7 @@ final class RabbitLauncher implements Launcher {
                 Launcher.java(
                         libraries + "/*:" + System.getProperty("java.class.path"),
                         KafkaLauncher.LOAD_JVM);
-        command.add(BenchMain.class.getName());
+        command.add(LOAD_MAIN);
         return command;
     }
 

@@ -1,6 +1,6 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.Json;
+import io.hadron.bench.output.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.hadron.bench.compare;
 
-import io.hadron.bench.FormOption;
 import io.hadron.bench.load.HadronTopics;
 import io.hadron.bench.load.TopicDriver;
 import io.hadron.bench.load.TopicLoad;
+import io.hadron.bench.output.FormOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

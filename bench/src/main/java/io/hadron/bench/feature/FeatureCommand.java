@@ -1,6 +1,6 @@
 package io.hadron.bench.feature;
 
-import io.hadron.bench.FormOption;
+import io.hadron.bench.output.FormOption;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;

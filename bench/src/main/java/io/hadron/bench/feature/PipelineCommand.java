@@ -1,8 +1,8 @@
 package io.hadron.bench.feature;
 
-import io.hadron.bench.FormOption;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.PipelineLoad;
+import io.hadron.bench.output.FormOption;
 import io.hadron.client.HadronClient;
 import java.time.Duration;
 import java.util.Locale;

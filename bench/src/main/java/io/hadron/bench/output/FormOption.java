@@ -1,4 +1,4 @@
-package io.hadron.bench;
+package io.hadron.bench.output;
 
 import java.io.PrintStream;
 import picocli.CommandLine.Option;
@@ -9,10 +9,10 @@ public final class FormOption {
             names = {"-o", "--output"},
             defaultValue = "table",
             description = "table or json (${DEFAULT-VALUE}).")
-    private OutputOptions.Form form = OutputOptions.Form.TABLE;
+    private Form form = Form.TABLE;
 
     public boolean isJson() {
-        return form == OutputOptions.Form.JSON;
+        return form == Form.JSON;
     }
 
     /** Returns the stream for text that people read. */

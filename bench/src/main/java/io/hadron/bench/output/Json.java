@@ -1,4 +1,4 @@
-package io.hadron.bench;
+package io.hadron.bench.output;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;

@@ -1,0 +1,7 @@
+package io.hadron.bench.output;
+
+/** Output formats. */
+public enum Form {
+    TABLE,
+    JSON
+}
