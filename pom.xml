@@ -28,6 +28,7 @@
     <module>integrations/spring-boot-starter</module>
     <module>integrations/outbox</module>
     <module>integrations/testkit</module>
+    <module>operations</module>
     <module>cli</module>
     <module>tests/simulation</module>
     <module>bench</module>
@@ -152,6 +153,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-outbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-operations</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
+      <artifactId>hadron-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
       <artifactId>hadron-outbox</artifactId>
     </dependency>
     <dependency>

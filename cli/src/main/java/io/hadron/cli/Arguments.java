@@ -1,7 +1,7 @@
 package io.hadron.cli;
 
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -28,7 +28,7 @@ final class Arguments {
      * Returns the arguments decoded as UTF-8.
      *
      * @param decoded the arguments as Java decoded them
-     * @throws CommandFailure if an argument is not UTF-8 text
+     * @throws OperationFailure if an argument is not UTF-8 text
      */
     static String[] asTyped(String[] decoded) {
         if (!mayBeDamaged(decoded) || !Files.isReadable(COMMAND_LINE)) {
@@ -90,8 +90,8 @@ final class Arguments {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(word)).toString();
         } catch (CharacterCodingException e) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
+            throw new OperationFailure(
+                    FailureKind.USAGE,
                     "argument " + number + " is not UTF-8 text: " + shown,
                     "pass binary values in a file or on standard input",
                     e);

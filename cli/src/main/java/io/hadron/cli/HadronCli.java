@@ -1,12 +1,12 @@
 package io.hadron.cli;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Version;
 import io.hadron.cli.session.WarningLog;
 import io.hadron.core.model.DurationText;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ public final class HadronCli {
         int code;
         try {
             code = run(env, Arguments.asTyped(arguments));
-        } catch (CommandFailure noText) {
+        } catch (OperationFailure noText) {
             code = new FailureReport(env).print(noText);
         }
         System.exit(code);

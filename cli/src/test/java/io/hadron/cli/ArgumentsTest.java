@@ -3,7 +3,7 @@ package io.hadron.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.operations.OperationFailure;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class ArgumentsTest {
         byte[] latin1 = "Zürich".getBytes(StandardCharsets.ISO_8859_1);
         byte[] line = commandLine(utf8("java"), utf8("pub"), latin1);
         assertThatThrownBy(() -> Arguments.decode(line, new String[] {"pub", "Z\ufffdrich"}))
-                .isInstanceOf(CommandFailure.class)
+                .isInstanceOf(OperationFailure.class)
                 .hasMessageContaining("argument 2 is not UTF-8 text");
     }
 }

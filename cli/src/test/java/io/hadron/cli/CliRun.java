@@ -1,8 +1,8 @@
 package io.hadron.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.Env;
+import io.hadron.operations.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

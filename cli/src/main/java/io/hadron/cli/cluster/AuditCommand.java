@@ -2,13 +2,13 @@ package io.hadron.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.AuditEntry;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.time.temporal.ChronoUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,7 +40,7 @@ final class AuditCommand extends CliCommand {
     @Override
     protected int run(Session session) {
         if (limit < 1) {
-            throw CommandFailure.usage("--limit must be at least 1", "hadron cluster audit");
+            throw OperationFailure.usage("--limit must be at least 1", "hadron cluster audit");
         }
         session.output()
                 .rows(session.admin().audit(limit).stream().map(AuditCommand::row).toList(), TABLE);

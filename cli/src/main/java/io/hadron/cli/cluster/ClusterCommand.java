@@ -2,12 +2,12 @@ package io.hadron.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.Json;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.operations.Json;
 import java.util.List;
 
 /** Cluster and nodes as JSON with stable field names. */

@@ -1,12 +1,12 @@
 package io.hadron.cli.cluster;
 
 import io.hadron.cli.output.Progress;
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeMode;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 
 /** Drains a node and waits until it is empty, or until the other nodes cannot take more from it. */
@@ -76,9 +76,9 @@ final class Draining {
                 .anyMatch(node -> node.state().equals("up") && node.learners() > 0);
     }
 
-    private CommandFailure late(ClusterStatus.Node now, Duration timeout) {
-        return new CommandFailure(
-                ExitCode.UNAVAILABLE,
+    private OperationFailure late(ClusterStatus.Node now, Duration timeout) {
+        return new OperationFailure(
+                FailureKind.UNAVAILABLE,
                 "node "
                         + id
                         + " still has "

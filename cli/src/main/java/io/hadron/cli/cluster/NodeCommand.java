@@ -2,14 +2,14 @@ package io.hadron.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.group.Confirmation;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeMode;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +168,7 @@ public final class NodeCommand {
                 place.put("rack", rack);
             }
             if (place.isEmpty()) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "there is nothing to set", "name --zone, --rack or both");
             }
             Nodes.find(session, id);

@@ -1,10 +1,10 @@
 package io.hadron.cli.cluster;
 
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.cli.session.Spelling;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Spelling;
 import java.util.List;
 
 /** Finds nodes by their id. */
@@ -14,7 +14,7 @@ final class Nodes {
     /**
      * Returns the node with this id.
      *
-     * @throws CommandFailure if there is no such node; suggests similar ids
+     * @throws OperationFailure if there is no such node; suggests similar ids
      */
     static ClusterStatus.Node find(Session session, String id) {
         return find(session.admin().status(), id);
@@ -27,10 +27,10 @@ final class Nodes {
                 .orElseThrow(() -> missing(status.nodes(), id));
     }
 
-    private static CommandFailure missing(List<ClusterStatus.Node> nodes, String id) {
+    private static OperationFailure missing(List<ClusterStatus.Node> nodes, String id) {
         List<String> ids = nodes.stream().map(ClusterStatus.Node::id).toList();
-        return new CommandFailure(
-                ExitCode.NOT_FOUND,
+        return new OperationFailure(
+                FailureKind.NOT_FOUND,
                 "there is no node " + id,
                 (Spelling.didYouMean(id, ids) + " List them: hadron node list").strip());
     }

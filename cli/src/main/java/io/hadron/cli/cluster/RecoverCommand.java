@@ -1,13 +1,13 @@
 package io.hadron.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.group.Confirmation;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.Recovery;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,7 +60,7 @@ final class RecoverCommand extends CliCommand {
     @Override
     protected int run(Session session) throws InterruptedException {
         if (allLost != partitions.isEmpty()) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     allLost
                             ? "--all-lost and named partitions exclude each other"
                             : "no partition is named",
@@ -129,7 +129,7 @@ final class RecoverCommand extends CliCommand {
         static Partition parse(Session session, String text) {
             int slash = text.lastIndexOf('/');
             if (slash < 1 || !text.substring(slash + 1).matches("[0-9]{1,6}")) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "\"" + text + "\" is not STREAM/PARTITION", "for instance shop/orders/0");
             }
             return new Partition(

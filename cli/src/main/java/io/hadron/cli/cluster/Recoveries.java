@@ -3,10 +3,8 @@ package io.hadron.cli.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.cluster.RecoverCommand.Partition;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.output.Table;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
@@ -15,6 +13,9 @@ import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeGroup;
 import io.hadron.client.admin.NodeRole;
 import io.hadron.client.admin.Recovery;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -176,8 +177,8 @@ final class Recoveries {
         if (wanted.isEmpty()) {
             return nothing();
         }
-        throw new CommandFailure(
-                ExitCode.CONFLICT,
+        throw new OperationFailure(
+                FailureKind.CONFLICT,
                 "nothing was done; " + loss(),
                 "Start the other nodes again, or give up their records with --accept-loss.");
     }

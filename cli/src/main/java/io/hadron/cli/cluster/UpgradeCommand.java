@@ -1,14 +1,14 @@
 package io.hadron.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.group.Confirmation;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.LevelChange;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,7 +55,7 @@ final class UpgradeCommand extends CliCommand {
             if (e.code() != ErrorCode.UNKNOWN_METHOD) {
                 throw e;
             }
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     "the answering node is too old for feature levels",
                     "install the new version on all nodes first: hadron node list");
         }

@@ -1,7 +1,6 @@
 package io.hadron.cli.data;
 
 import io.hadron.cli.output.RowStream;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Committed;
@@ -9,6 +8,8 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Receipt;
 import io.hadron.client.Transaction;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 
 /**
@@ -43,15 +44,15 @@ record AtomicPublishing(Session session, String stream, EventSource source, bool
             for (Event event = source.next(); event != null; event = source.next()) {
                 transaction.publish(stream, event);
             }
-        } catch (CommandFailure badInput) {
-            throw new CommandFailure(
-                    badInput.exitCode(),
+        } catch (OperationFailure badInput) {
+            throw new OperationFailure(
+                    badInput.kind(),
                     "nothing was published: " + badInput.text(),
                     badInput.advice(),
                     badInput);
         } catch (HadronException.Invalid refused) {
-            throw new CommandFailure(
-                    ExitCode.of(refused),
+            throw new OperationFailure(
+                    FailureKind.of(refused),
                     "nothing was published: "
                             + source.record(source.position())
                             + ": "

@@ -1,13 +1,13 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,9 +99,9 @@ public final class Backlog {
         return ends.entrySet().removeIf(end -> reader.position(end.getKey()) >= end.getValue());
     }
 
-    private CommandFailure incomplete() {
-        return new CommandFailure(
-                ExitCode.UNAVAILABLE,
+    private OperationFailure incomplete() {
+        return new OperationFailure(
+                FailureKind.UNAVAILABLE,
                 "not all of "
                         + stream
                         + " was read: no record came from partition "

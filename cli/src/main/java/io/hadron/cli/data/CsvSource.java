@@ -3,10 +3,10 @@ package io.hadron.cli.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.client.Event;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.nio.CharBuffer;
 import java.util.ArrayList;
@@ -84,8 +84,8 @@ final class CsvSource implements EventSource {
             return null;
         } catch (IOException | IllegalArgumentException e) {
             boolean lacksColumn = String.valueOf(e.getMessage()).startsWith(JsonField.MISSING);
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+            throw new OperationFailure(
+                    FailureKind.FAILED,
                     "line " + position + ": " + e.getMessage() + (lacksColumn ? TITLE : ""),
                     "correct it and publish again, with the header line",
                     e);

@@ -1,10 +1,10 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.output.Column;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Event;
 import io.hadron.client.Receipt;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.operations.Figures;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.util.List;
 
@@ -40,7 +40,7 @@ final class Duplicates {
             return;
         }
         if (session.admin().metadata(List.of(stream)).stream().anyMatch(StreamMetadata::outTable)) {
-            session.say(Column.count(added) + " new, " + Column.count(repeated) + " duplicates");
+            session.say(Figures.count(added) + " new, " + Figures.count(repeated) + " duplicates");
         } else if (askedForIds) {
             session.say(stream + " is no OutTable, so it stores a repeated id again.");
         }

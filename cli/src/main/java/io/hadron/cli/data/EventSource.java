@@ -1,8 +1,8 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.client.Event;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.ErrorCode;
 import java.io.IOException;
 import java.util.Iterator;
@@ -18,7 +18,7 @@ interface EventSource {
     /**
      * Returns the next record; null = the end.
      *
-     * @throws CommandFailure if the input is not a record or cannot be read
+     * @throws OperationFailure if the input is not a record or cannot be read
      */
     @Nullable Event next();
 
@@ -124,8 +124,8 @@ interface EventSource {
                     return from.next();
                 } catch (LineReader.TooLongException e) {
                     position = from.line() + 1;
-                    throw new CommandFailure(
-                            ExitCode.FAILED,
+                    throw new OperationFailure(
+                            FailureKind.FAILED,
                             e.getMessage() + " [" + ErrorCode.RECORD_TOO_LARGE + "]",
                             "write one record per line; for a JSON array, run"
                                     + " jq -c '.[]' FILE first. For larger records, raise the stream's"
@@ -133,8 +133,8 @@ interface EventSource {
                             e);
                 } catch (IOException e) {
                     position = from.line() + 1;
-                    throw new CommandFailure(
-                            ExitCode.FAILED,
+                    throw new OperationFailure(
+                            FailureKind.FAILED,
                             "line " + position + " cannot be read: " + e.getMessage(),
                             "",
                             e);
@@ -166,8 +166,8 @@ interface EventSource {
         try {
             return toEvent.apply(bytes);
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+            throw new OperationFailure(
+                    FailureKind.FAILED,
                     where + ": " + e.getMessage(),
                     "correct it and publish again",
                     e);

@@ -1,8 +1,8 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Patience;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.OperationFailure;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,10 +34,10 @@ record Input(InputStream text, long total) implements AutoCloseable {
         }
         Path path = session.env().path(file);
         if (Files.isDirectory(path)) {
-            throw CommandFailure.failed(file + " is a directory", "name a file in it");
+            throw OperationFailure.failed(file + " is a directory", "name a file in it");
         }
         if (!Files.exists(path)) {
-            throw CommandFailure.failed("there is no file " + file, "check the path");
+            throw OperationFailure.failed("there is no file " + file, "check the path");
         }
         if (Files.isRegularFile(path)) {
             return new Input(new TextStream(Files.newInputStream(path)), Files.size(path));

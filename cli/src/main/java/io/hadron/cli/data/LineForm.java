@@ -2,8 +2,8 @@ package io.hadron.cli.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.client.Event;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -94,30 +94,30 @@ final class LineForm {
     /** Checks the options, for this number of values on the command line. */
     void check(int values) {
         if (id != null && (idField != null || values > 1)) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--id names one record", "for several records, use --id-field or --ndjson");
         }
         if (Stream.of(key, keyField, separator).filter(Objects::nonNull).count() > 1) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--key, --key-field and --key-separator exclude each other", "use one of them");
         }
         if ((csv && ndjson) || (separator != null && (csv || ndjson))) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--csv, --ndjson and --key-separator exclude each other", "use one of them");
         }
         if (skipLines < 0 || (skipLines > 0 && !csv) || (timeFormat != null && timeField == null)) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--skip-lines needs --csv and a count, and --time-format needs --time-field",
                     "add the missing option");
         }
         try {
             times = timeFormat == null ? null : WrittenTimes.format(timeFormat);
         } catch (IllegalArgumentException e) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--time-format: " + e.getMessage(), "for instance --time-format d/M/yyyy");
         }
         if ("".equals(separator)) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--key-separator is empty", "for instance --key-separator :");
         }
     }

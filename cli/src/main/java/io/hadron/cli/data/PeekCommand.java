@@ -2,13 +2,14 @@ package io.hadron.cli.data;
 
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class PeekCommand extends CliCommand {
     @Override
     protected int run(Session session) {
         if (count < 1 || (last != null && (last < 1 || last > MOST_LAST))) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--count must be at least 1, --last 1 to " + MOST_LAST, "hadron peek --help");
         }
         String name = session.stream(stream);
@@ -113,8 +114,8 @@ public final class PeekCommand extends CliCommand {
         List<PartitionOffsets> one =
                 all.stream().filter(offsets -> offsets.partition() == partition).toList();
         if (one.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.NOT_FOUND,
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
                     name + " has no partition " + partition,
                     "its partitions are 0 to " + (all.size() - 1));
         }

@@ -1,7 +1,6 @@
 package io.hadron.cli.data;
 
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Acks;
 import io.hadron.client.Event;
@@ -9,6 +8,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -92,23 +92,23 @@ public final class PubCommand extends CliCommand {
     @Override
     protected int run(Session session) throws Exception {
         if (file != null && !values.isEmpty()) {
-            throw CommandFailure.usage("values and --file exclude each other", "use one of them");
+            throw OperationFailure.usage("values and --file exclude each other", "use one of them");
         }
         if ("".equals(type)) {
-            throw CommandFailure.usage("--type is empty", "for instance --type order.created");
+            throw OperationFailure.usage("--type is empty", "for instance --type order.created");
         }
         form.check(values.size());
         if (form.isCsv() && !values.isEmpty()) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--csv reads a file or standard input",
                     "name the file with --file " + values.getFirst());
         }
         if (!compression.writable()) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "compression " + compression + " can only be read", "use none, lz4 or zstd");
         }
         if (atomic && (acks != Acks.MAJORITY || compression != Compression.NONE)) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "a transaction is uncompressed, and confirmed by a majority",
                     "with --atomic, leave out --acks and --compression");
         }
@@ -220,7 +220,7 @@ public final class PubCommand extends CliCommand {
     private static RecordHeader header(String text) {
         int equals = text.indexOf('=');
         if (equals < 1) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--header " + text + " is not NAME=VALUE",
                     "for instance --header type=test; the name ends at the first =");
         }

@@ -1,11 +1,8 @@
 package io.hadron.cli.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.output.RowStream;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
@@ -13,6 +10,10 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.Receipt;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ final class Publishing {
     private final RowStream receipts;
     private long published;
     private long consumed;
-    private @Nullable CommandFailure failure;
+    private @Nullable OperationFailure failure;
     private long failedAt = Long.MAX_VALUE;
     private long next = 1;
     private final Duplicates duplicates;
@@ -110,7 +111,7 @@ final class Publishing {
                     return;
                 }
             }
-        } catch (CommandFailure badInput) {
+        } catch (OperationFailure badInput) {
             // A record before the bad line may still fail, and would then be reported instead.
             next = source.position();
             failure = badInput;
@@ -158,7 +159,7 @@ final class Publishing {
         if (receipt != null) {
             published++;
             duplicates.count(receipt);
-            progress.at(consumed, Column.count(published) + " records");
+            progress.at(consumed, Figures.count(published) + " records");
             if (!quiet) {
                 receipts.write(json(receipt));
             }
@@ -173,8 +174,8 @@ final class Publishing {
             boolean unknown = error.outcome() == HadronException.Outcome.UNKNOWN;
             failedAt = position;
             failure =
-                    new CommandFailure(
-                            ExitCode.of(error),
+                    new OperationFailure(
+                            FailureKind.of(error),
                             source.record(position)
                                     + (unknown
                                             ? " may or may not be published: "
@@ -189,9 +190,9 @@ final class Publishing {
     }
 
     /** Adds where to continue, so that users neither publish records twice nor skip any. */
-    private CommandFailure withAdvice(CommandFailure first) {
-        return new CommandFailure(
-                first.exitCode(),
+    private OperationFailure withAdvice(OperationFailure first) {
+        return new OperationFailure(
+                first.kind(),
                 first.text(),
                 (first.advice() + " (" + unpublished.advice(next) + ")").strip(),
                 first);

@@ -1,9 +1,9 @@
 package io.hadron.cli.data;
 
 import io.hadron.cli.output.RowStream;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
+import io.hadron.operations.OperationFailure;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -28,13 +28,13 @@ public final class RecordForm {
     public RowStream open(Session session) {
         if (values || format != null) {
             if ((values && format != null) || jsonValues || session.options().format() != null) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "--values and --format exclude each other, --json-values and -o",
                         "use one of them");
             }
             // A group would ack messages of which nothing was printed.
             if (format != null && !format.contains("%")) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "--format " + format + " prints nothing of a record",
                         "for instance --format '%k\\t%v\\n'; for JSON or YAML use -o");
             }

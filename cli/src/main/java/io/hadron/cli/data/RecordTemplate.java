@@ -2,9 +2,9 @@ package io.hadron.cli.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.client.Delivery;
 import io.hadron.client.Message;
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.batch.RecordHeader;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class RecordTemplate {
             case "\\n", "\\t", "\\r", "\\0" -> fixed(part.translateEscapes());
             default -> {
                 if (part.startsWith("%") || part.startsWith("\\")) {
-                    throw CommandFailure.usage(
+                    throw OperationFailure.usage(
                             "--format does not know " + part,
                             "use %k %v %t %p %o %d %D %a %h{NAME} %% and \\n \\t \\r \\0 \\\\");
                 }

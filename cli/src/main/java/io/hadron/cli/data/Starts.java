@@ -1,12 +1,12 @@
 package io.hadron.cli.data;
 
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.TimeText;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import java.time.Instant;
 import java.time.ZoneId;
 
@@ -50,8 +50,8 @@ public final class Starts {
             try {
                 return TimeText.parse(text, ZoneId.systemDefault());
             } catch (IllegalArgumentException e) {
-                throw new CommandFailure(
-                        ExitCode.USAGE,
+                throw new OperationFailure(
+                        FailureKind.USAGE,
                         option + ": " + e.getMessage(),
                         "or use first, latest, an offset, or a duration: 15m is fifteen minutes ago",
                         e);
@@ -63,7 +63,7 @@ public final class Starts {
      * Refuses an offset that looks like a time: reading would silently start at the end of the
      * stream.
      *
-     * @throws CommandFailure with the correct spellings of both meanings
+     * @throws OperationFailure with the correct spellings of both meanings
      */
     public static void check(Session session, String option, StartAt start, String stream) {
         if (!mayBeTime(start)) {
@@ -81,7 +81,7 @@ public final class Starts {
     public static void check(String option, StartAt start, String stream, long end) {
         if (start instanceof StartAt.Offset(long number) && number > end && mayBeTime(start)) {
             long time = coarse(number);
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     option + " " + number + " is an offset, and " + stream + " ends at " + end,
                     "for that time write "
                             + (isDate(number)

@@ -2,12 +2,14 @@ package io.hadron.cli.data;
 
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.StartAt;
 import io.hadron.core.model.Names;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.OperationFailure;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,14 +67,14 @@ public final class SubCommand extends CliCommand {
     @Override
     protected int run(Session session) throws Exception {
         if (count < 1 || batch < 1 || batch > 100_000) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--count must be at least 1, --batch 1 to 100000", "hadron sub --help");
         }
         if (group != null) {
-            Session.check("group", group, Names.objectProblem(group));
+            ObjectNames.check("group", group, Names.objectProblem(group));
         }
         if (group != null && from != null && !create) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--from only applies to a new group",
                     "add --create, or move the group: hadron group seek "
                             + fullName(session, group)
@@ -131,7 +133,7 @@ public final class SubCommand extends CliCommand {
         if (start != null) {
             builder.from(start);
             if (!session.admin()
-                    .get("Group", session.ref("Stream", name).namespace(), groupName)
+                    .get("Group", session.names().ref("Stream", name).namespace(), groupName)
                     .isEmpty()) {
                 session.say(
                         "The group exists, so --from has no effect. To move it: hadron group seek "
@@ -150,8 +152,8 @@ public final class SubCommand extends CliCommand {
     }
 
     private int tooFew(Session session, long written) {
-        throw new CommandFailure(
-                ExitCode.UNAVAILABLE,
+        throw new OperationFailure(
+                FailureKind.UNAVAILABLE,
                 written
                         + " of "
                         + count
@@ -163,6 +165,6 @@ public final class SubCommand extends CliCommand {
 
     /** Without the namespace of the stream, an advised command could move another group. */
     private String fullName(Session session, String groupName) {
-        return session.ref("Stream", stream).namespace() + "/" + groupName;
+        return session.names().ref("Stream", stream).namespace() + "/" + groupName;
     }
 }

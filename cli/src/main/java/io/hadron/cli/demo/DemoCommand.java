@@ -2,9 +2,9 @@ package io.hadron.cli.demo;
 
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,14 +58,14 @@ public final class DemoCommand extends CliCommand {
     @Override
     protected int run(Session session) throws Exception {
         if (nodes != 1 && (nodes < 3 || nodes > MAX_NODES)) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "the demo runs 1 node or 3 to "
                             + MAX_NODES
                             + ", since two nodes cannot lose one",
                     "hadron demo --nodes 3");
         }
         if (rate != null && rate < 1) {
-            throw CommandFailure.usage("--rate must be at least 1", "hadron demo --rate 3000");
+            throw OperationFailure.usage("--rate must be at least 1", "hadron demo --rate 3000");
         }
         Path home = home();
         DemoInput lines =
@@ -130,7 +130,7 @@ public final class DemoCommand extends CliCommand {
                 return dir;
             }
         }
-        throw CommandFailure.failed(
+        throw OperationFailure.failed(
                 "there is no folder examples/flights in " + here + " or above",
                 "run ./hadron demo in a clone of the project");
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.data.LineReader;
 import io.hadron.cli.data.TextStream;
-import io.hadron.cli.output.Json;
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ record DemoInput(Path file, List<Line> lines, boolean hasAirports) {
 
     static DemoInput read(Path file) throws IOException {
         if (!Files.exists(file) || Files.isDirectory(file)) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     "there is no file " + file, "name a file of lines with --input FILE");
         }
         List<Line> lines = new ArrayList<>();
@@ -49,7 +49,7 @@ record DemoInput(Path file, List<Line> lines, boolean hasAirports) {
             for (byte[] line = reader.next(); line != null; line = reader.next()) {
                 bytes += line.length;
                 if (bytes > MAX_BYTES) {
-                    throw CommandFailure.failed(
+                    throw OperationFailure.failed(
                             file + " holds more than " + (MAX_BYTES >> 20) + " MiB",
                             "give the demo a part of it: head -n 100000");
                 }
@@ -60,10 +60,10 @@ record DemoInput(Path file, List<Line> lines, boolean hasAirports) {
                 }
             }
         } catch (LineReader.TooLongException e) {
-            throw CommandFailure.failed(file + ": " + e.getMessage(), "split that line");
+            throw OperationFailure.failed(file + ": " + e.getMessage(), "split that line");
         }
         if (lines.isEmpty()) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     file + " has no lines", "choose a file with at least one line");
         }
         return new DemoInput(file, lines, airports);

@@ -1,6 +1,6 @@
 package io.hadron.cli.demo;
 
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.operations.OperationFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -168,7 +168,7 @@ public final class DemoNode implements AutoCloseable {
         }
         Matcher matcher = (nodes > 1 ? CLUSTER_READY : READY).matcher(ready == null ? "" : ready);
         if (!matcher.matches()) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     (nodes > 1 ? "the cluster" : "the node") + " did not start: " + lastWords(),
                     "hadron doctor");
         }

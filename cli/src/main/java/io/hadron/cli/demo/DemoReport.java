@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Format;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Output;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,7 +147,7 @@ final class DemoReport {
 
     private String workers() {
         return String.join(
-                ", ", result.workers().handledByWorker().stream().map(Column::count).toList());
+                ", ", result.workers().handledByWorker().stream().map(Figures::count).toList());
     }
 
     private static String line(String what, double[] sorted) {

@@ -1,8 +1,6 @@
 package io.hadron.cli.demo;
 
-import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Progress;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
@@ -13,6 +11,8 @@ import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.SourceFile;
+import io.hadron.operations.Figures;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,9 +71,9 @@ final class DemoRun {
                     String.format(
                             "Publishing %s lines of %s at %s a second; group %s consumes with three"
                                     + " workers",
-                            Column.count(input.lines().size()),
+                            Figures.count(input.lines().size()),
                             input.file().getFileName(),
-                            Column.count(perSecond),
+                            Figures.count(perSecond),
                             GROUP));
             try (workers) {
                 workers.start(client, STREAM, GROUP);
@@ -144,7 +144,7 @@ final class DemoRun {
         session.say(
                 String.format(
                         "kill -9 %d: %s lines published, %s consumed; starting it again ...",
-                        pid, Column.count(publishing.acked()), Column.count(consumed)));
+                        pid, Figures.count(publishing.acked()), Figures.count(consumed)));
         node.restart();
         long restartMs = (System.nanoTime() - killed) / 1_000_000;
         session.say(String.format("Ready again after %.1f s, pid %d", restartMs / 1e3, node.pid()));
@@ -165,8 +165,8 @@ final class DemoRun {
                         kill.pid(),
                         kill.node(),
                         new TreeSet<>(kill.partitions()),
-                        Column.count(published),
-                        Column.count(consumed)));
+                        Figures.count(published),
+                        Figures.count(consumed)));
         return new DemoResult.Outage(
                 kill, consumed, new Latencies.Span(kill.atNanos(), kill.atNanos()), 0);
     }
@@ -202,12 +202,12 @@ final class DemoRun {
             }
             progress.at(
                     workers.handledLines(),
-                    Column.count(publishing.acked())
+                    Figures.count(publishing.acked())
                             + " published, "
-                            + Column.count(workers.handledLines())
+                            + Figures.count(workers.handledLines())
                             + " consumed");
             if (System.nanoTime() - moved > PATIENCE.toNanos()) {
-                throw CommandFailure.failed(
+                throw OperationFailure.failed(
                         "gave up waiting for "
                                 + what
                                 + ": "

@@ -1,9 +1,9 @@
 package io.hadron.cli.demo;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.operations.OperationFailure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ record Kill(long pid, String node, Set<Integer> partitions, boolean controllerLe
                 ProcessHandle.of(node.pid())
                         .filter(handle -> node.pid() > 0)
                         .orElseThrow(() ->
-                                CommandFailure.failed(
+                                OperationFailure.failed(
                                         "the process of node " + victim + " is unknown",
                                         "hadron node list"));
         long at = System.nanoTime();
@@ -62,7 +62,7 @@ record Kill(long pid, String node, Set<Integer> partitions, boolean controllerLe
                 node.pid(), victim, most.getValue(), status.controllerLeader().equals(victim), at);
     }
 
-    private static CommandFailure leaderless(String stream) {
-        return CommandFailure.failed(stream + " has no leader", "hadron cluster status");
+    private static OperationFailure leaderless(String stream) {
+        return OperationFailure.failed(stream + " has no leader", "hadron cluster status");
     }
 }

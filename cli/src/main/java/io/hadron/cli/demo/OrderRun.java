@@ -1,11 +1,8 @@
 package io.hadron.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.pipeline.PipelineJson;
 import io.hadron.cli.pipeline.Timeline;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
@@ -20,6 +17,9 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,13 +76,13 @@ final class OrderRun {
             orders.flush();
             session.say(
                     "Published "
-                            + Column.count(flights.size())
+                            + Figures.count(flights.size())
                             + " orders; three workers reserve, charge and ship them.");
             await(admin, now -> now.instances().done() >= flights.size() / 4);
             node.kill();
             session.say(
                     "kill -9 of the node, after "
-                            + Column.count(calls.get())
+                            + Figures.count(calls.get())
                             + " calls of handlers.");
             node.restart();
             PipelineInfo stuck =
@@ -157,7 +157,7 @@ final class OrderRun {
         PipelineInfo now = admin.describe(PIPELINE);
         while (!now.unanswered().isEmpty() || !reached.test(now)) {
             if (System.nanoTime() - deadline > 0) {
-                throw CommandFailure.failed(
+                throw OperationFailure.failed(
                         "the pipeline does not finish:\n" + PipelineJson.text(PipelineJson.of(now)),
                         "see the node's log");
             }
@@ -197,7 +197,7 @@ final class OrderRun {
         String verdict =
                 right
                         ? "Every step happened once, in "
-                                + Column.count(calls.get())
+                                + Figures.count(calls.get())
                                 + " calls of handlers.\n"
                         : "WRONG: steps are missing or repeated.\n";
         session.output().object(result.put("right", right), _ -> text + verdict);

@@ -1,10 +1,10 @@
 package io.hadron.cli.demo;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.ReceiptCallback;
+import io.hadron.operations.OperationFailure;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +39,7 @@ final class PacedPublisher {
         publisher.flush();
         HadronException error = failure.get();
         if (error != null) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     "a record was not published: " + error.fault().message(), error.advice());
         }
     }

@@ -1,9 +1,9 @@
 package io.hadron.cli.demo;
 
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.OperationFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ final class PipelineDemoCommand extends CliCommand {
         Path home = DemoCommand.home();
         List<DemoInput.Line> flights = DemoInput.read(DemoInput.flights(home)).lines();
         if (orders < 1 || orders > flights.size()) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--orders must be 1 to " + flights.size(), "hadron demo pipeline");
         }
         Path data = Files.createTempDirectory("hadron-demo-").resolve("node-1");

@@ -2,8 +2,8 @@ package io.hadron.cli.group;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.RecordJson;
-import io.hadron.cli.output.Json;
 import io.hadron.client.Message;
+import io.hadron.operations.Json;
 import java.util.Set;
 
 /**

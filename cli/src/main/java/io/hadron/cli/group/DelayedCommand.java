@@ -2,13 +2,13 @@ package io.hadron.cli.group;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.DelayedMessage;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,7 +55,7 @@ final class DelayedCommand extends CliCommand {
 
     private void list(Session session, String name) {
         if (limit < 1 || limit == Integer.MAX_VALUE) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--limit " + limit + " is out of range", "for instance --limit 100");
         }
         List<DelayedMessage> found = session.admin().delayed(name, limit + 1);
@@ -78,7 +78,7 @@ final class DelayedCommand extends CliCommand {
     private static void cancel(Session session, String name, String place) {
         Matcher matcher = PLACE.matcher(place);
         if (!matcher.matches()) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     place + " is not a message",
                     "write PARTITION/OFFSET, for instance --cancel 0/42");
         }

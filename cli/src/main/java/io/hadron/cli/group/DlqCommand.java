@@ -4,15 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.Backlog;
 import io.hadron.cli.data.RecordJson;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -184,11 +186,11 @@ public final class DlqCommand {
                                     .put("redriven", result.sent())
                                     .put("kept", result.kept()),
                             node ->
-                                    Column.count(result.sent())
+                                    Figures.count(result.sent())
                                             + " dead letters were sent back.\n"
                                             + (result.kept() == 0
                                                     ? ""
-                                                    : Column.count(result.kept())
+                                                    : Figures.count(result.kept())
                                                             + " were kept, for the reasons above.\n"));
             return result.kept() == 0 ? ExitCode.OK : ExitCode.FAILED;
         }
@@ -230,7 +232,7 @@ public final class DlqCommand {
                                     .put(owner.kind(), owner.fullName())
                                     .put("stream", stream)
                                     .put("purged", purged),
-                            node -> Column.count(purged) + " dead letters were deleted.\n");
+                            node -> Figures.count(purged) + " dead letters were deleted.\n");
             return ExitCode.OK;
         }
     }

@@ -1,11 +1,11 @@
 package io.hadron.cli.group;
 
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.Explanation;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -35,7 +35,7 @@ public final class ExplainCommand extends CliCommand {
     protected int run(Session session) {
         Matcher matcher = PLACE.matcher(place);
         if (!matcher.matches()) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     place + " is not a message",
                     "write STREAM/PARTITION/OFFSET, for instance shop/orders/0/42");
         }

@@ -3,10 +3,9 @@ package io.hadron.cli.group;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.Starts;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
@@ -14,6 +13,10 @@ import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.SeekOptions;
 import io.hadron.client.admin.SeekResult;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,7 +50,7 @@ public final class GroupCommand {
                         GroupJson.total("OUTSTANDING", "outstanding", GroupJson::count),
                         GroupJson.total("IN FLIGHT", "inFlight", GroupJson::count),
                         GroupJson.total("LAG", "lag", GroupJson::count),
-                        GroupJson.total("LAG TIME", "lagMs", v -> Column.age(v.asLong())),
+                        GroupJson.total("LAG TIME", "lagMs", v -> Figures.age(v.asLong())),
                         Column.text("DEAD LETTERS TO", "deadLetter"));
 
         @Override
@@ -145,8 +148,8 @@ public final class GroupCommand {
             Starts.check(session, "--to", start, streamOf(before));
             int last = before.partitionCount() - 1;
             if (partition != null && (partition < 0 || partition > last)) {
-                throw new CommandFailure(
-                        ExitCode.NOT_FOUND,
+                throw new OperationFailure(
+                        FailureKind.NOT_FOUND,
                         "the stream of " + name + " has no partition " + partition,
                         "its partitions are 0 to " + last);
             }
@@ -198,7 +201,7 @@ public final class GroupCommand {
         @Override
         protected int run(Session session) {
             String name = session.group(group);
-            ObjectRef ref = session.ref("Group", name);
+            ObjectRef ref = session.names().ref("Group", name);
             session.admin().group(name);
             Confirmation.ask(session, yes, "Delete the group " + name + " and its position?");
             session.admin().delete(List.of(ref), true, takeOver).changes().stream()

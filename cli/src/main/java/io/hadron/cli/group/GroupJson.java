@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -95,7 +96,7 @@ public final class GroupJson {
     }
 
     static String count(JsonNode number) {
-        return Column.count(number.asLong());
+        return Figures.count(number.asLong());
     }
 
     /** Warns of partitions that did not answer. Returns the exit code. */
@@ -210,9 +211,9 @@ public final class GroupJson {
             return "unknown, no partition answers";
         }
         return (group.path("complete").asBoolean() ? "" : "at least ")
-                + Column.count(group.path("lag").asLong())
+                + Figures.count(group.path("lag").asLong())
                 + " messages, "
-                + Column.age(group.path("lagMs").asLong());
+                + Figures.age(group.path("lagMs").asLong());
     }
 
     /** Returns the reasons why dead letters are not copied; empty = none are waiting. */
@@ -222,7 +223,7 @@ public final class GroupJson {
             String problem = partition.path("deadLetterProblem").asText();
             if (!problem.isEmpty()) {
                 text.append("\n    ")
-                        .append(Column.count(partition.path("deadLettering").asLong()))
+                        .append(Figures.count(partition.path("deadLettering").asLong()))
                         .append(" of partition ")
                         .append(partition.path("partition").asInt())
                         .append(" wait: ")

@@ -1,13 +1,13 @@
 package io.hadron.cli.group;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.output.RenderedYaml;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.RenderedYaml;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.util.List;
 
@@ -44,7 +44,7 @@ record LetterOwner(
     static LetterOwner find(Session session, String argument) {
         boolean named = argument.startsWith(PIPELINE);
         String rest = named ? argument.substring(PIPELINE.length()) : argument;
-        ObjectRef ref = session.ref("Pipeline", rest);
+        ObjectRef ref = session.names().ref("Pipeline", rest);
         List<LetterOwner> found =
                 session.admin().get("", ref.namespace(), ref.name()).stream()
                         .filter(object ->
@@ -53,7 +53,7 @@ record LetterOwner(
                         .map(LetterOwner::of)
                         .toList();
         if (found.isEmpty() && named) {
-            throw CommandFailure.failed("there is no " + ref, "list them with: hadron dlq list");
+            throw OperationFailure.failed("there is no " + ref, "list them with: hadron dlq list");
         }
         return found.isEmpty()
                 ? of(session.admin().group(session.group(rest)))
@@ -78,7 +78,7 @@ record LetterOwner(
     /** Returns the full name of the dead-letter stream, and fails if there is none. */
     String letters() {
         if (deadLetter.isEmpty()) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     "the " + kind() + " " + fullName() + " has no dead-letter stream",
                     "add deadLetter: NAME to its spec and apply it");
         }

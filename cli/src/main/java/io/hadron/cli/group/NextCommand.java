@@ -1,10 +1,8 @@
 package io.hadron.cli.group;
 
 import io.hadron.cli.data.RecordForm;
-import io.hadron.cli.output.Column;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Patience;
 import io.hadron.cli.session.Session;
@@ -13,6 +11,9 @@ import io.hadron.client.Delivery;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.core.model.DurationText;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -58,7 +59,7 @@ final class NextCommand extends CliCommand {
     @Override
     protected int run(Session session) {
         if ((nack != null && reject != null) || (ack && (nack != null || reject != null))) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--ack, --nack and --reject exclude each other", "use one of them");
         }
         Duration delay = delay();
@@ -102,11 +103,11 @@ final class NextCommand extends CliCommand {
         try {
             Duration delay = DurationText.parse(nack.matches("[0-9]+") ? nack + "s" : nack);
             if (delay.compareTo(LONGEST_DELAY) > 0) {
-                throw CommandFailure.usage("--nack delays for at most 49 days", advice);
+                throw OperationFailure.usage("--nack delays for at most 49 days", advice);
             }
             return delay;
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(ExitCode.USAGE, "--nack: " + e.getMessage(), advice, e);
+            throw new OperationFailure(FailureKind.USAGE, "--nack: " + e.getMessage(), advice, e);
         }
     }
 
@@ -115,9 +116,9 @@ final class NextCommand extends CliCommand {
         try (Patience patience = new Patience(session.env(), "Waiting for a message of " + group)) {
             Delivery message = consumer.poll(wait);
             if (message == null) {
-                throw new CommandFailure(
-                        ExitCode.UNAVAILABLE,
-                        "no message came within " + Column.age(wait.toMillis()),
+                throw new OperationFailure(
+                        FailureKind.UNAVAILABLE,
+                        "no message came within " + Figures.age(wait.toMillis()),
                         info.paused()
                                 ? "the group is paused: hadron group resume " + session.group(group)
                                 : "wait longer with --timeout, or see hadron group describe "

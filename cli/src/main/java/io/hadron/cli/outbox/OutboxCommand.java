@@ -1,15 +1,16 @@
 package io.hadron.cli.outbox;
 
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.HadronClient;
 import io.hadron.core.model.FileText;
 import io.hadron.ddl.SourceFile;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import io.hadron.outbox.Connector;
 import io.hadron.outbox.Dialect;
 import io.hadron.outbox.OutboxConfig;
@@ -55,11 +56,11 @@ public final class OutboxCommand {
                                 new SourceFile(file, text(session)), session.env().variables()));
                 return ExitCode.OK;
             } catch (OutboxException e) {
-                throw new CommandFailure(
-                        ExitCode.FAILED, String.valueOf(e.getMessage()), e.advice(), e);
+                throw new OperationFailure(
+                        FailureKind.FAILED, String.valueOf(e.getMessage()), e.advice(), e);
             } catch (SQLException e) {
-                throw new CommandFailure(
-                        ExitCode.UNAVAILABLE,
+                throw new OperationFailure(
+                        FailureKind.UNAVAILABLE,
                         String.valueOf(e.getMessage()),
                         "check database.url, and that the database runs and has a connection to spare",
                         e);
@@ -70,16 +71,16 @@ public final class OutboxCommand {
             try (InputStream in = Files.newInputStream(session.env().path(file))) {
                 byte[] bytes = in.readNBytes(MAX_CONFIG_BYTES + 1);
                 if (bytes.length > MAX_CONFIG_BYTES) {
-                    throw CommandFailure.failed(
+                    throw OperationFailure.failed(
                             file + " is larger than 1 MiB", "name the file with the settings");
                 }
                 return FileText.decode(bytes);
             } catch (NoSuchFileException e) {
-                throw new CommandFailure(
-                        ExitCode.FAILED, "there is no file " + file, "check the path", e);
+                throw new OperationFailure(
+                        FailureKind.FAILED, "there is no file " + file, "check the path", e);
             } catch (IOException | IllegalArgumentException e) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
+                throw new OperationFailure(
+                        FailureKind.FAILED,
                         file + " cannot be read: " + e.getMessage(),
                         "name a YAML file that this user may read",
                         e);
@@ -140,18 +141,18 @@ public final class OutboxCommand {
                         case "postgres", "postgresql" -> Dialect.POSTGRES;
                         case "mariadb", "mysql" -> Dialect.MARIADB;
                         default ->
-                                throw CommandFailure.usage(
+                                throw OperationFailure.usage(
                                         "unknown dialect " + dialect, "use postgres or mariadb");
                     };
             if (trigger && chosen != Dialect.POSTGRES) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "only PostgreSQL can wake the connector", "leave out --trigger");
             }
             try {
                 session.output().print(chosen.script(table, trigger));
             } catch (IllegalArgumentException e) {
-                throw new CommandFailure(
-                        ExitCode.USAGE,
+                throw new OperationFailure(
+                        FailureKind.USAGE,
                         "--table " + e.getMessage(),
                         "for instance --table shop.outbox",
                         e);
@@ -185,18 +186,18 @@ public final class OutboxCommand {
                                             + "\n  connector: "
                                             + (status.served() ? "working" : "none")
                                             + "\n  waiting: "
-                                            + Column.count(status.waiting())
+                                            + Figures.count(status.waiting())
                                             + " rows"
                                             + (oldestMs == null || status.waiting() == 0
                                                     ? ""
-                                                    : ", the oldest for " + Column.age(oldestMs))
+                                                    : ", the oldest for " + Figures.age(oldestMs))
                                             + "\n  refused: "
-                                            + Column.count(status.refused())
+                                            + Figures.count(status.refused())
                                             + " rows\n"
                                             + (status.skipped() == 0
                                                     ? ""
                                                     : "  skipped: "
-                                                            + Column.count(status.skipped())
+                                                            + Figures.count(status.skipped())
                                                             + " rows that count as published\n"));
         }
     }

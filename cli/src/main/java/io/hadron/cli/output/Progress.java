@@ -1,5 +1,6 @@
 package io.hadron.cli.output;
 
+import io.hadron.operations.Figures;
 import java.io.PrintStream;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ public final class Progress implements AutoCloseable {
 
     private String bar(long done) {
         if (total <= 0) {
-            return Column.count(done);
+            return Figures.count(done);
         }
         int filled = (int) Math.min(WIDTH, done * WIDTH / total);
         return "["

@@ -2,6 +2,7 @@ package io.hadron.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.hadron.operations.Json;
 import java.util.Map;
 import java.util.regex.Pattern;
 

@@ -1,12 +1,9 @@
 package io.hadron.cli.pipeline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.group.Confirmation;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronException;
@@ -14,6 +11,9 @@ import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -118,7 +118,7 @@ public final class PipelineCommand {
         @Override
         int run(Session session, String name) {
             if (limit < 1 || limit == Integer.MAX_VALUE) {
-                throw CommandFailure.usage("--limit is out of range", "for instance --limit 100");
+                throw OperationFailure.usage("--limit is out of range", "for instance --limit 100");
             }
             List<InstanceInfo> found =
                     session.admin()
@@ -135,7 +135,7 @@ public final class PipelineCommand {
             if (found.size() > limit) {
                 session.say(
                         "There are more than "
-                                + Column.count(limit)
+                                + Figures.count(limit)
                                 + "; raise --limit, or narrow the list.");
             }
             return ExitCode.OK;
@@ -194,7 +194,7 @@ public final class PipelineCommand {
                 Predicate<String> one,
                 ToLongFunction<String> all) {
             if (parked != ids.isEmpty() || (!parked && !stage.isEmpty())) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "name instances, or use --parked with or without --stage",
                         "hadron pipeline instances " + name + " --parked lists them");
             }
@@ -211,7 +211,7 @@ public final class PipelineCommand {
             for (String id : ids) {
                 try {
                     if (!one.test(id)) {
-                        throw CommandFailure.failed(
+                        throw OperationFailure.failed(
                                 name + " " + id + " is not parked",
                                 "hadron pipeline show " + name + " " + id);
                     }
@@ -219,7 +219,7 @@ public final class PipelineCommand {
                 } catch (HadronException.NotFound
                         | HadronException.Conflict
                         | HadronException.Invalid
-                        | CommandFailure e) {
+                        | OperationFailure e) {
                     if (failure != null) {
                         session.say("error: " + failure.getMessage());
                     }
@@ -227,7 +227,7 @@ public final class PipelineCommand {
                 }
             }
             String line =
-                    Column.count(changed)
+                    Figures.count(changed)
                             + (changed == 1 ? " instance " : " instances ")
                             + verb
                             + ".\n";

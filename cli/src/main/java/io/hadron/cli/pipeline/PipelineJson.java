@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +29,7 @@ public final class PipelineJson {
                                     row.path("waiting").asLong() + row.path("inFlight").asLong()
                                                     == 0
                                             ? "-"
-                                            : Column.age(row.path("oldestMs").asLong()),
+                                            : Figures.age(row.path("oldestMs").asLong()),
                             true));
 
     private PipelineJson() {}
@@ -135,7 +136,7 @@ public final class PipelineJson {
     }
 
     private static String count(JsonNode node, String field) {
-        return Column.count(node.path(field).asLong());
+        return Figures.count(node.path(field).asLong());
     }
 
     private static String ifAny(JsonNode node, String field, String words) {

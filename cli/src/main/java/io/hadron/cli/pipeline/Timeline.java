@@ -1,9 +1,9 @@
 package io.hadron.cli.pipeline;
 
-import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.operations.Figures;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -132,11 +132,11 @@ public final class Timeline {
                 + "  revision "
                 + info.revision()
                 + (info.ended() == null ? "  open " : "  took ")
-                + Column.age(Duration.between(info.started(), end).toMillis());
+                + Figures.age(Duration.between(info.started(), end).toMillis());
     }
 
     private String words(InstanceInfo.Step step) {
-        String took = Column.age(step.took().toMillis());
+        String took = Figures.age(step.took().toMillis());
         return switch (step.kind()) {
             case "DONE" ->
                     "done in "
@@ -221,7 +221,7 @@ public final class Timeline {
             return "attempt "
                     + (stage.attempts() + 1)
                     + " is due in "
-                    + Column.age(Duration.between(info.now(), stage.at()).toMillis());
+                    + Figures.age(Duration.between(info.now(), stage.at()).toMillis());
         }
         if (figures != null && figures.paused()) {
             return "waits, because the pipeline is paused";

@@ -1,10 +1,10 @@
 package io.hadron.cli.pipeline;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.StageWorker;
+import io.hadron.operations.OperationFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
@@ -57,7 +57,7 @@ final class WorkCommand extends PipelineCommand.OfPipeline {
     @Override
     int run(Session session, String name) {
         if (parallel < 1 || parallel > MAX_PARALLEL || count < 1 || worker.length() > 100) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--parallel is 1 to "
                             + MAX_PARALLEL
                             + ", --count at least 1, and --name has at most 100 characters",

@@ -1,8 +1,8 @@
 package io.hadron.cli.schema;
 
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,19 +49,17 @@ final class ChangeOptions {
     ChangeSet read(Session session) throws IOException {
         List<String> all = Stream.concat(files.stream(), more.stream()).toList();
         if (all.isEmpty()) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "no documents are named",
                     "name a file or a directory, or - for standard input, as an argument or with --file");
         }
         if (revision < 0 || (revision > 0 && branch.isEmpty())) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "--revision must be positive and needs --branch",
                     "for instance --branch main --revision 42");
         }
         List<String> allowed =
-                allowDataLoss.stream()
-                        .map(text -> ObjectNames.parse(session, text).toString())
-                        .toList();
+                allowDataLoss.stream().map(text -> session.names().parse(text).toString()).toList();
         ChangeSet changes =
                 ChangeSet.of(SourceFiles.read(session.env(), all))
                         .withNamespace(session.target().namespace())

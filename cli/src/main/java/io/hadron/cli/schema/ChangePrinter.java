@@ -2,11 +2,11 @@ package io.hadron.cli.schema;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Output;
-import io.hadron.client.Problem;
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeResult;
+import io.hadron.operations.Json;
+import io.hadron.operations.Problems;
 import java.util.List;
 
 /** Prints changes as a diff for people or as JSON. */
@@ -32,21 +32,8 @@ final class ChangePrinter {
         ACTIONS.forEach(action -> summary.put(action, count(result, action)));
         ArrayNode changes = root.putArray("changes");
         result.changes().forEach(change -> changes.add(json(change)));
-        root.set("problems", problems(result.problems()));
+        root.set("problems", Problems.json(result.problems()));
         return root;
-    }
-
-    static ArrayNode problems(List<Problem> problems) {
-        ArrayNode nodes = Json.array();
-        for (Problem problem : problems) {
-            nodes.addObject()
-                    .put("file", problem.file())
-                    .put("line", problem.line())
-                    .put("code", problem.code())
-                    .put("message", problem.message())
-                    .put("advice", problem.advice());
-        }
-        return nodes;
     }
 
     private static ObjectNode json(Change change) {

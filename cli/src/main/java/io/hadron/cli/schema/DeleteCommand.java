@@ -1,11 +1,12 @@
 package io.hadron.cli.schema;
 
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -36,15 +37,13 @@ public final class DeleteCommand extends CliCommand {
     @Override
     protected int run(Session session) {
         List<ObjectRef> present = new ArrayList<>();
-        for (ObjectRef ref : ObjectNames.list(session, words)) {
+        for (ObjectRef ref : session.names().list(words)) {
             if (!session.admin().get(ref.kind(), ref.namespace(), ref.name()).isEmpty()) {
                 present.add(ref);
             } else if (!ignoreMissing) {
-                CommandFailure missing = GetCommand.missing(session, ref);
-                throw new CommandFailure(
-                        missing.exitCode(),
-                        missing.text() + "; nothing was deleted",
-                        missing.advice());
+                OperationFailure missing = Suggestions.missing(session, ref);
+                throw new OperationFailure(
+                        missing.kind(), missing.text() + "; nothing was deleted", missing.advice());
             }
         }
         ChangeResult result =

@@ -5,16 +5,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.group.GroupJson;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.pipeline.PipelineJson;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Suggestions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +40,9 @@ public final class DescribeCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        List<ObjectRef> refs = ObjectNames.list(session, words);
+        List<ObjectRef> refs = session.names().list(words);
         if (refs.size() != 1) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "describe takes one object", "hadron describe Stream/shop/orders");
         }
         ObjectRef ref = refs.getFirst();
@@ -49,7 +51,7 @@ public final class DescribeCommand extends CliCommand {
             session.output().object(node, DescribeCommand::text);
             return ExitCode.OK;
         } catch (HadronException.NotFound e) {
-            throw GetCommand.missing(session, ref);
+            throw Suggestions.missing(session, ref);
         }
     }
 
@@ -144,7 +146,7 @@ public final class DescribeCommand extends CliCommand {
                         ? "ids below " + floor
                         : "unknown ids of records before " + Instant.ofEpochMilli(floor);
         return "  remembered: "
-                + Column.count(ids.path("entries").asLong())
+                + Figures.count(ids.path("entries").asLong())
                 + (integers ? " runs of ids; " : " ids; ")
                 + (floor == 0 ? "none forgotten yet" : forgotten + " are too old")
                 + "\n";

@@ -6,11 +6,12 @@ import io.hadron.cli.output.Format;
 import io.hadron.cli.output.Output;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -78,20 +79,13 @@ public final class GetCommand extends CliCommand {
 
     private List<ObjectInfo> named(Session session) {
         List<ObjectInfo> found = new ArrayList<>();
-        for (ObjectRef ref : ObjectNames.list(session, words)) {
+        for (ObjectRef ref : session.names().list(words)) {
             List<ObjectInfo> one = session.admin().get(ref.kind(), ref.namespace(), ref.name());
             if (one.isEmpty()) {
-                throw missing(session, ref);
+                throw Suggestions.missing(session, ref);
             }
             found.addAll(one);
         }
         return found;
-    }
-
-    static CommandFailure missing(Session session, ObjectRef ref) {
-        return new CommandFailure(
-                ExitCode.NOT_FOUND,
-                "there is no " + ref,
-                (session.hint(ref) + " List all: hadron get " + ref.kind()).strip());
     }
 }

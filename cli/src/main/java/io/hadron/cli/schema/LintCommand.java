@@ -1,9 +1,7 @@
 package io.hadron.cli.schema;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Session;
@@ -12,6 +10,9 @@ import io.hadron.core.model.NamespaceName;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlResult;
 import io.hadron.ddl.SourceFile;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -36,7 +37,7 @@ public final class LintCommand extends CliCommand {
         List<String> all = new ArrayList<>(files);
         all.addAll(more);
         if (all.isEmpty()) {
-            throw CommandFailure.usage("no file is named", "hadron lint -f FILE");
+            throw OperationFailure.usage("no file is named", "hadron lint -f FILE");
         }
         List<SourceFile> sources =
                 SourceFiles.read(session.env(), all).stream()
@@ -54,7 +55,7 @@ public final class LintCommand extends CliCommand {
         List<Problem> problems = result.lint().stream().map(LintCommand::problem).toList();
         ObjectNode node = Json.object();
         node.put("documents", result.documents().size());
-        node.set("problems", ChangePrinter.problems(problems));
+        node.set("problems", Problems.json(problems));
         session.output()
                 .object(
                         node,

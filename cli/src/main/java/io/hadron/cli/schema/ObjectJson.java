@@ -2,9 +2,9 @@ package io.hadron.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
-import io.hadron.cli.output.RenderedYaml;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.operations.Json;
+import io.hadron.operations.RenderedYaml;
 
 /** Schema objects as JSON with stable field names. */
 final class ObjectJson {

@@ -4,6 +4,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ChangeResult;
+import io.hadron.operations.FailureKind;
 
 /** Prints a plan. If the plan has problems, the exit code is the same as that of apply. */
 final class Planned {
@@ -21,6 +22,6 @@ final class Planned {
         report.message(
                 (count == 1 ? "1 problem" : count + " problems") + ": apply would refuse this",
                 "correct the problems above, then plan again");
-        return ExitCode.of(plan.problems());
+        return ExitCode.of(FailureKind.of(plan.problems()));
     }
 }

@@ -1,11 +1,11 @@
 package io.hadron.cli.schema;
 
 import io.hadron.cli.data.TextStream;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.Patience;
 import io.hadron.client.admin.SourceFile;
 import io.hadron.core.model.FileText;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ final class SourceFiles {
         } else if (Files.exists(path)) {
             addFile(path);
         } else {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     "there is no file " + argument, "check the path; - reads standard input");
         }
     }
@@ -71,7 +71,7 @@ final class SourceFiles {
                             .toList();
         }
         if (inside.isEmpty()) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     "the directory " + directory + " holds no .yaml or .yml file",
                     "name the directory that holds the documents");
         }
@@ -110,12 +110,12 @@ final class SourceFiles {
         try {
             bytesOfFile = new TextStream(in).readNBytes((int) (MAX_BYTES - bytes + 1));
         } catch (IOException e) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     name + " cannot be read: " + e.getMessage(), "check that the file is complete");
         }
         bytes += bytesOfFile.length;
         if (bytes > MAX_BYTES || found.size() >= MAX_FILES) {
-            throw CommandFailure.failed(
+            throw OperationFailure.failed(
                     "more than 4 MiB or 1,000 files of documents, at " + name,
                     "apply them in parts");
         }
@@ -126,7 +126,7 @@ final class SourceFiles {
         try {
             return FileText.decode(bytes);
         } catch (IllegalArgumentException e) {
-            throw CommandFailure.failed(name + ": " + e.getMessage(), "save it as UTF-8");
+            throw OperationFailure.failed(name + ": " + e.getMessage(), "save it as UTF-8");
         }
     }
 }

@@ -2,7 +2,6 @@ package io.hadron.cli.schema;
 
 import io.hadron.cli.output.Format;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ChangeResult;
@@ -10,6 +9,8 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.StreamOptions;
 import io.hadron.core.model.Dedupe;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,7 +65,7 @@ public final class StreamCommand {
 
         @Override
         protected int run(Session session) {
-            ObjectRef ref = session.ref("Stream", stream);
+            ObjectRef ref = session.names().ref("Stream", stream);
             String document =
                     new StreamOptions(
                                     positive("--partitions", partitions),
@@ -91,8 +92,8 @@ public final class StreamCommand {
                             && plan.changes().stream()
                                     .allMatch(change -> change.action().equals("none"));
             if (!same && !session.admin().get("Stream", ref.namespace(), ref.name()).isEmpty()) {
-                throw new CommandFailure(
-                        ExitCode.CONFLICT,
+                throw new OperationFailure(
+                        FailureKind.CONFLICT,
                         ref + " exists with other settings",
                         "hadron get "
                                 + ref
@@ -107,7 +108,7 @@ public final class StreamCommand {
 
         private static int positive(String option, @Nullable Integer given) {
             if (given != null && given < 1) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         option + " must be at least 1", "leave it out for the default");
             }
             return given == null ? 0 : given;

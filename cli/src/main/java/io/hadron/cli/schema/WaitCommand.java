@@ -1,8 +1,6 @@
 package io.hadron.cli.schema;
 
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
@@ -10,6 +8,9 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -52,13 +53,13 @@ public final class WaitCommand extends CliCommand {
     protected int run(Session session) throws Exception {
         boolean cluster = object.equalsIgnoreCase("cluster");
         if (cluster && wanted == WantedState.DELETED) {
-            throw CommandFailure.usage("a cluster cannot be deleted", "hadron wait cluster");
+            throw OperationFailure.usage("a cluster cannot be deleted", "hadron wait cluster");
         }
         if (!cluster && wanted == WantedState.WHOLE) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "only a cluster can be whole", "hadron wait cluster --for whole");
         }
-        ObjectRef ref = cluster ? null : ObjectNames.parse(session, object);
+        ObjectRef ref = cluster ? null : session.names().parse(object);
         String what = ref == null ? "cluster" : ref.toString();
         long start = System.nanoTime();
         Duration timeout = session.timeout();
@@ -72,13 +73,13 @@ public final class WaitCommand extends CliCommand {
                     return done(session, what, Duration.ofNanos(System.nanoTime() - start));
                 }
                 last = missing;
-            } catch (CommandFailure | HadronException e) {
+            } catch (OperationFailure | HadronException e) {
                 last = patience(e);
             }
             reminder.waiting("Waiting for " + what + ": " + last);
             if (System.nanoTime() - start > timeout.toNanos()) {
-                throw new CommandFailure(
-                        ExitCode.UNAVAILABLE,
+                throw new OperationFailure(
+                        FailureKind.UNAVAILABLE,
                         object
                                 + " is not "
                                 + word()
@@ -96,7 +97,7 @@ public final class WaitCommand extends CliCommand {
     private static String patience(RuntimeException failure) {
         boolean heals =
                 switch (failure) {
-                    case CommandFailure known -> known.exitCode() == ExitCode.UNAVAILABLE;
+                    case OperationFailure known -> known.kind() == FailureKind.UNAVAILABLE;
                     case HadronException remote -> remote.retryable();
                     default -> false;
                 };

@@ -3,8 +3,11 @@ package io.hadron.cli.session;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
 import io.hadron.core.model.FileText;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Spelling;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,9 +68,9 @@ public final class Contexts {
         return base.resolve("hadron").resolve("contexts.json");
     }
 
-    private CommandFailure unreadable(String why, @Nullable Throwable cause) {
-        return new CommandFailure(
-                ExitCode.FAILED,
+    private OperationFailure unreadable(String why, @Nullable Throwable cause) {
+        return new OperationFailure(
+                FailureKind.FAILED,
                 "cannot read " + file + ": " + why,
                 "correct or delete the file; hadron context set NAME --url URL creates a new one",
                 cause);
@@ -121,13 +124,13 @@ public final class Contexts {
     /**
      * Returns the context with this name.
      *
-     * @throws CommandFailure if there is no such context; suggests similar names
+     * @throws OperationFailure if there is no such context; suggests similar names
      */
     public Context require(String name) {
         Context context = all.get(name);
         if (context == null) {
-            throw new CommandFailure(
-                    ExitCode.NOT_FOUND,
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
                     "there is no context " + name,
                     (Spelling.didYouMean(name, all.keySet())
                                     + " List all: hadron context list; create one: hadron context"

@@ -2,6 +2,9 @@ package io.hadron.cli.session;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.Problem;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Problems;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -32,13 +35,13 @@ public final class FailureReport {
             return ExitCode.OUT_OF_MEMORY;
         }
         return switch (failure) {
-            case CommandFailure known -> {
+            case OperationFailure known -> {
                 message(known.text(), known.advice());
-                yield known.exitCode();
+                yield ExitCode.of(known.kind());
             }
             case HadronException remote -> {
                 remote(remote);
-                yield ExitCode.of(remote);
+                yield ExitCode.of(FailureKind.of(remote));
             }
             case UncheckedIOException io when io.getCause() != null -> io(io.getCause());
             case IOException io -> io(io);
@@ -97,17 +100,7 @@ public final class FailureReport {
 
     /** Prints each problem on one line, like a compiler. */
     public void problems(List<Problem> problems) {
-        problems.forEach(problem -> env.err().println(line(problem)));
-    }
-
-    /** Formats a problem as {@code file:line: message [CODE]; advice}. */
-    public static String line(Problem problem) {
-        String place =
-                problem.file().isEmpty()
-                        ? ""
-                        : problem.file() + (problem.line() > 0 ? ":" + problem.line() : "") + ": ";
-        String advice = problem.advice().isEmpty() ? "" : "; " + problem.advice();
-        return place + problem.message() + " [" + problem.code() + "]" + advice;
+        problems.forEach(problem -> env.err().println(Problems.line(problem)));
     }
 
     private int io(IOException failure) {

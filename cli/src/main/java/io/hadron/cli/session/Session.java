@@ -1,23 +1,28 @@
 package io.hadron.cli.session;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Output;
+import io.hadron.cli.output.Table;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
-import io.hadron.client.admin.Admin;
-import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.core.model.Names;
-import io.hadron.core.model.NamespaceName;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.Suggestions;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a command: its environment, its output, and a connection that is opened when needed.
  */
-public final class Session implements AutoCloseable {
+public final class Session implements Call, AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -47,6 +52,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Prints a message for people on standard error. */
+    @Override
     public void say(String text) {
         env.err().println(text);
     }
@@ -65,12 +71,14 @@ public final class Session implements AutoCloseable {
     }
 
     /** Returns the time limit of a call, retries included. */
+    @Override
     public Duration timeout() {
         Duration given = options.timeout();
         return given == null ? REQUEST_TIMEOUT : given;
     }
 
     /** Returns the client, and connects on the first call. */
+    @Override
     public HadronClient client() {
         HadronClient open = client;
         if (open == null) {
@@ -92,8 +100,8 @@ public final class Session implements AutoCloseable {
                     .onNotice(this::say)
                     .connect();
         } catch (HadronException.Unavailable | HadronException.TimedOut e) {
-            throw new CommandFailure(
-                    ExitCode.UNAVAILABLE,
+            throw new OperationFailure(
+                    FailureKind.UNAVAILABLE,
                     "no node answers at "
                             + to.url()
                             + " (from "
@@ -105,16 +113,17 @@ public final class Session implements AutoCloseable {
                             + " context use NAME; hadron doctor checks the environment",
                     e);
         } catch (HadronException.Invalid e) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
+            throw new OperationFailure(
+                    FailureKind.USAGE,
                     e.fault().message(),
                     "correct " + to.source() + ", for instance hadron://localhost:7400",
                     e);
         }
     }
 
-    public Admin admin() {
-        return client().admin();
+    @Override
+    public ZoneId zone() {
+        return ZoneId.systemDefault();
     }
 
     /**
@@ -136,94 +145,46 @@ public final class Session implements AutoCloseable {
     }
 
     private String named(String kind, String argument) {
-        ObjectRef ref = ref(kind, argument);
+        ObjectRef ref = names().ref(kind, argument);
         subjects.add(ref);
         return ref.namespace() + "/" + ref.name();
     }
 
-    /** Parses a name and checks it against the naming rules before any request is sent. */
-    public ObjectRef ref(String kind, String argument) {
-        int slash = argument.indexOf('/');
-        String namespace = slash < 0 ? target().namespace() : argument.substring(0, slash);
-        String name = argument.substring(slash + 1);
-        String given = options.namespace();
-        if (slash >= 0 && given != null && !given.equals(namespace)) {
-            throw CommandFailure.usage(
-                    argument + " is not in the namespace " + given,
-                    "remove --namespace, or the namespace in the name");
-        }
-        if (!namespace.equals(NamespaceName.SYSTEM.value())) {
-            check("namespace", namespace, Names.namespaceProblem(namespace));
-        }
-        check("name", name, Names.objectProblem(name));
-        return new ObjectRef(kind, namespace, name);
+    /** Returns the parser of names, with the namespace of the options or of the context. */
+    public ObjectNames names() {
+        return new ObjectNames(() -> target().namespace(), options.namespace());
     }
 
-    /** Fails as wrong usage if there is a problem. */
-    public static void check(String what, String value, @Nullable String problem) {
-        if (problem != null) {
-            throw CommandFailure.usage(
-                    what + " " + Names.quoted(value) + ": " + problem,
-                    "namespaces: 1-63 of a-z 0-9 -, no hyphen at an end; other names: 1-100 of"
-                            + " a-z A-Z 0-9 - _ .");
+    /** Returns the namespace to which lists are limited; empty = all. */
+    public String listedNamespace() {
+        return Objects.requireNonNullElse(options.namespace(), "");
+    }
+
+    /** Prints the rows of a report, and then its notes. Returns the exit code. */
+    public int print(Report<List<ObjectNode>> report, Table table) {
+        output.rows(report.json(), table);
+        return finish(report);
+    }
+
+    /**
+     * Prints the notes of a report whose JSON is printed. Returns the exit code, or throws the
+     * report's failure.
+     */
+    public int finish(Report<?> report) {
+        for (String note : report.notes()) {
+            say(note);
         }
-    }
-
-    /** Adds similar names to a failure. */
-    CommandFailure explain(HadronException.NotFound failure) {
-        String hint = "";
-        for (ObjectRef subject : subjects) {
-            if (hint.isEmpty()) {
-                hint = hint(subject);
-            }
+        RuntimeException failure = report.failure();
+        if (failure != null) {
+            throw failure;
         }
-        return new CommandFailure(
-                ExitCode.NOT_FOUND,
-                failure.fault().message() + " [" + failure.code() + "]",
-                (hint + " " + failure.advice()).strip(),
-                failure);
+        FailureKind shortfall = report.shortfall();
+        return shortfall == null ? ExitCode.OK : ExitCode.of(shortfall);
     }
 
-    /** Suggests what the user may have meant by a missing object; empty = no suggestion. */
-    public String hint(ObjectRef subject) {
-        try {
-            List<ObjectInfo> all = admin().get("", "", "");
-            List<String> namespaces = names(all, "Namespace", "");
-            if (!namespaces.contains(subject.namespace())) {
-                return ("There is no namespace "
-                                + subject.namespace()
-                                + ". "
-                                + Spelling.didYouMean(subject.namespace(), namespaces))
-                        .strip();
-            }
-            List<String> siblings = names(all, subject.kind(), subject.namespace());
-            if (siblings.contains(subject.name())) {
-                return "";
-            }
-            String near = Spelling.didYouMean(subject.name(), siblings);
-            return near.isEmpty() ? elsewhere(subject, all) : near;
-        } catch (HadronException e) {
-            // Suggestions are optional; the original failure is reported anyway.
-            return "";
-        }
-    }
-
-    private static String elsewhere(ObjectRef subject, Collection<ObjectInfo> all) {
-        return all.stream()
-                .map(ObjectInfo::ref)
-                .filter(ref -> ref.kind().equals(subject.kind()))
-                .filter(ref -> ref.name().equals(subject.name()))
-                .findFirst()
-                .map(ref -> "Did you mean " + ref.namespace() + "/" + ref.name() + "?")
-                .orElse("");
-    }
-
-    private static List<String> names(Collection<ObjectInfo> all, String kind, String namespace) {
-        return all.stream()
-                .map(ObjectInfo::ref)
-                .filter(ref -> ref.kind().equals(kind) && ref.namespace().equals(namespace))
-                .map(ObjectRef::name)
-                .toList();
+    /** Adds names that are similar to those of the command line. */
+    OperationFailure explain(HadronException.NotFound failure) {
+        return Suggestions.explain(this, failure, subjects);
     }
 
     @Override

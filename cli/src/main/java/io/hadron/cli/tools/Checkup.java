@@ -1,11 +1,11 @@
 package io.hadron.cli.tools;
 
-import io.hadron.cli.output.Column;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.Version;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.operations.Figures;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -52,7 +52,7 @@ final class Checkup {
         Path here = Path.of("").toAbsolutePath();
         try {
             long free = Files.getFileStore(here).getUsableSpace();
-            String found = Column.size(free) + " free at " + here;
+            String found = Figures.size(free) + " free at " + here;
             checks.add(
                     free >= LEAST_DISK
                             ? Check.ok("disk", found)
@@ -67,7 +67,7 @@ final class Checkup {
 
     private void memory() {
         String found =
-                Column.size(Runtime.getRuntime().maxMemory())
+                Figures.size(Runtime.getRuntime().maxMemory())
                         + " heap here, "
                         + Runtime.getRuntime().availableProcessors()
                         + " processors";
@@ -88,7 +88,7 @@ final class Checkup {
                     .map(Checkup::fullDisk)
                     .forEach(checks::add);
             return true;
-        } catch (CommandFailure e) {
+        } catch (OperationFailure e) {
             checks.add(Check.fail("connection", e.text(), e.advice()));
         } catch (HadronException e) {
             checks.add(Check.fail("connection", url + ": " + e.fault().message(), e.advice()));

@@ -1,9 +1,9 @@
 package io.hadron.cli.tools;
 
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.OperationFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
@@ -31,7 +31,7 @@ public final class CompletionCommand extends CliCommand {
     @Override
     protected int run(Session session) {
         if (!List.of("bash", "zsh").contains(shell)) {
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     "no completion for " + shell, "hadron completion bash; hadron completion zsh");
         }
         if (self == null) {

@@ -2,16 +2,18 @@ package io.hadron.cli.tools;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Contexts;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.ClientOptions;
 import io.hadron.client.HadronException;
 import io.hadron.core.model.Names;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,20 +89,20 @@ public final class ContextCommand {
 
         @Override
         protected int run(Session session) throws IOException {
-            Session.check("context", name, Names.objectProblem(name));
+            ObjectNames.check("context", name, Names.objectProblem(name));
             String url = session.options().url();
             String token = session.options().token();
             String namespace = session.options().namespace();
             Contexts contexts = Contexts.load(session.env());
             Contexts.Context before = contexts.all().get(name);
             if (before == null && url == null) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "a new context needs a url",
                         "hadron context set " + name + " --url hadron://HOST:7400");
             }
             checkUrl(url);
             if (namespace != null) {
-                Session.check("namespace", namespace, Names.namespaceProblem(namespace));
+                ObjectNames.check("namespace", namespace, Names.namespaceProblem(namespace));
             }
             Contexts.Context old = before == null ? new Contexts.Context(null, null, null) : before;
             contexts.all()
@@ -130,8 +132,8 @@ public final class ContextCommand {
                     ClientOptions.of(url);
                 }
             } catch (HadronException.Invalid e) {
-                throw new CommandFailure(
-                        ExitCode.USAGE, e.fault().message(), "correct --url and try again", e);
+                throw new OperationFailure(
+                        FailureKind.USAGE, e.fault().message(), "correct --url and try again", e);
             }
         }
     }

@@ -2,12 +2,12 @@ package io.hadron.cli.tools;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Output;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
 

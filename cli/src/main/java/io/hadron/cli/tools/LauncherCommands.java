@@ -1,8 +1,8 @@
 package io.hadron.cli.tools;
 
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.OperationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class LauncherCommands {
         @Override
         protected int run(Session session) {
             String name = self == null ? "" : self.name();
-            throw CommandFailure.usage(
+            throw OperationFailure.usage(
                     name + " only runs through the launcher",
                     "./hadron " + name + " " + String.join(" ", arguments));
         }

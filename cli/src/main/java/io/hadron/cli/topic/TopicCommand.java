@@ -4,13 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.LineReader;
 import io.hadron.cli.data.RecordJson;
 import io.hadron.cli.data.TextStream;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.pipeline.Program;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.CommandFailure;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
@@ -21,6 +18,10 @@ import io.hadron.client.Subscription;
 import io.hadron.client.TopicHandler;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.Topics;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.TopicNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -132,8 +133,8 @@ public final class TopicCommand {
                     if (count == Long.MAX_VALUE) {
                         break;
                     }
-                    throw new CommandFailure(
-                            ExitCode.UNAVAILABLE,
+                    throw new OperationFailure(
+                            FailureKind.UNAVAILABLE,
                             "only " + last + " of " + count + " messages came in time",
                             "topics keep nothing: subscribe before the messages are published");
                 }
@@ -183,7 +184,7 @@ public final class TopicCommand {
                         }
                     }
                 } catch (LineReader.TooLongException e) {
-                    throw CommandFailure.failed(
+                    throw OperationFailure.failed(
                             String.valueOf(e.getMessage()),
                             "a topic message has at most 512 KiB; "
                                     + count
@@ -193,7 +194,7 @@ public final class TopicCommand {
             topics.flush();
             session.say(
                     "Published "
-                            + Column.count(count)
+                            + Figures.count(count)
                             + (count == 1 ? " message" : " messages")
                             + " to "
                             + topic
@@ -330,7 +331,7 @@ public final class TopicCommand {
         @Override
         protected int run(Session session) {
             if (value != null && command != null) {
-                throw CommandFailure.usage(
+                throw OperationFailure.usage(
                         "a VALUE and --exec exclude each other", "use one of them");
             }
             AtomicLong seen = new AtomicLong();

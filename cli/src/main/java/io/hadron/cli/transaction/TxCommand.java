@@ -2,7 +2,6 @@ package io.hadron.cli.transaction;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
@@ -10,6 +9,8 @@ import io.hadron.cli.session.Session;
 import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.TransactionInfo;
 import io.hadron.client.admin.TransactionList;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -45,7 +46,8 @@ public final class TxCommand {
             session.output()
                     .rows(list.transactions().stream().map(TxCommand::json).toList(), TABLE);
             if (list.omitted() > 0) {
-                session.say(Column.count(list.omitted()) + " younger transactions are not listed.");
+                session.say(
+                        Figures.count(list.omitted()) + " younger transactions are not listed.");
             }
             list.unanswered()
                     .forEach(problem -> session.say("warning: the list is incomplete: " + problem));
@@ -142,15 +144,15 @@ public final class TxCommand {
         }
         return head
                 + "  age:          "
-                + Column.age(info.age().toMillis())
+                + Figures.age(info.age().toMillis())
                 + "\n  client:       "
                 + (info.client().isEmpty()
                         ? "unknown"
                         : info.client()
                                 + ", "
-                                + Column.count(info.records())
+                                + Figures.count(info.records())
                                 + " records, "
-                                + Column.count(info.acks())
+                                + Figures.count(info.acks())
                                 + " acks")
                 + "\n  participants: "
                 + (info.participants().isEmpty() ? "none" : String.join(", ", info.participants()))

@@ -3,7 +3,7 @@ package io.hadron.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Json;
+import io.hadron.operations.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,10 +3,10 @@ package io.hadron.cli.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -45,8 +45,8 @@ class BacklogTest {
     void failsIfItsEndIsNotReached() {
         assertThatThrownBy(() -> read(new Fake(2, 0), Map.of(0, 4L, 1, 7L), Duration.ofMillis(5)))
                 .isInstanceOfSatisfying(
-                        CommandFailure.class,
-                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE))
+                        OperationFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(FailureKind.UNAVAILABLE))
                 .hasMessage("not all of orders was read: no record came from partition 0 for 5 ms");
         assertThat(found).containsExactly(0L, 1L);
     }

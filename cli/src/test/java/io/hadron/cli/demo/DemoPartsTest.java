@@ -3,7 +3,7 @@ package io.hadron.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hadron.cli.session.CommandFailure;
+import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,9 +42,9 @@ class DemoPartsTest {
     @Test
     void filesWithoutLinesAreRefused() throws IOException {
         Path empty = Files.writeString(folder.resolve("empty"), "");
-        assertThatThrownBy(() -> DemoInput.read(empty)).isInstanceOf(CommandFailure.class);
+        assertThatThrownBy(() -> DemoInput.read(empty)).isInstanceOf(OperationFailure.class);
         assertThatThrownBy(() -> DemoInput.read(folder.resolve("none")))
-                .isInstanceOf(CommandFailure.class);
+                .isInstanceOf(OperationFailure.class);
     }
 
     @Test

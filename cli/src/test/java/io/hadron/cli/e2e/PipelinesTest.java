@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
-import io.hadron.cli.output.Json;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.operations.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

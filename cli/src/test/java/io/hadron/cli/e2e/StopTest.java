@@ -2,7 +2,7 @@ package io.hadron.cli.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.cli.output.Json;
+import io.hadron.operations.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.hadron.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -74,11 +76,11 @@ class OutputTest {
 
     @Test
     void sizesAndAgesAreShort() {
-        assertThat(Column.size(0)).isEqualTo("0 B");
-        assertThat(Column.size(1536)).isEqualTo("1.5 KiB");
-        assertThat(Column.age(250)).isEqualTo("250ms");
-        assertThat(Column.age(192_000)).isEqualTo("3m12s");
-        assertThat(Column.age(90_000_000)).isEqualTo("1d1h");
-        assertThat(Column.count(-1)).isEqualTo("-");
+        assertThat(Figures.size(0)).isEqualTo("0 B");
+        assertThat(Figures.size(1536)).isEqualTo("1.5 KiB");
+        assertThat(Figures.age(250)).isEqualTo("250ms");
+        assertThat(Figures.age(192_000)).isEqualTo("3m12s");
+        assertThat(Figures.age(90_000_000)).isEqualTo("1d1h");
+        assertThat(Figures.count(-1)).isEqualTo("-");
     }
 }

@@ -73,7 +73,16 @@ final class Walls {
                                             "storage")),
                             Map.entry("spring", List.of("client", "proto")),
                             // The server is on the command line's class path at run time only.
-                            Map.entry("cli", List.of("client", "core", "ddl", "outbox", "proto")),
+                            Map.entry(
+                                    "cli",
+                                    List.of(
+                                            "client",
+                                            "core",
+                                            "ddl",
+                                            "operations",
+                                            "outbox",
+                                            "proto")),
+                            Map.entry("operations", List.of("client", "core", "ddl", "proto")),
                             Map.entry("outbox", List.of("client", "core", "ddl", "proto")),
                             Map.entry("simulation", List.of("control", "core", "proto", "storage")),
                             Map.entry("bench", List.of("client", "core", "proto", "storage")),
@@ -116,7 +125,10 @@ final class Walls {
                                     List.of("io.hadron.client.observe", "io.hadron.spring")),
                             Map.entry(
                                     "com.fasterxml..",
-                                    List.of("io.hadron.cli..", "io.hadron.bench..")),
+                                    List.of(
+                                            "io.hadron.cli..",
+                                            "io.hadron.operations..",
+                                            "io.hadron.bench..")),
                             Map.entry("org.openjdk.jmh..", List.of("io.hadron.bench..")),
                             Map.entry(
                                     "org.testcontainers..",

@@ -34,6 +34,7 @@ class WallsTest {
                     "raft",
                     "server",
                     "client",
+                    "operations",
                     "cli",
                     "simulation",
                     "bench",

@@ -1,8 +1,6 @@
-package io.hadron.cli.group;
+package io.hadron.cli.session;
 
-import io.hadron.cli.session.CommandFailure;
-import io.hadron.cli.session.Env;
-import io.hadron.cli.session.Session;
+import io.hadron.operations.OperationFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +18,8 @@ public final class Confirmation {
      */
     public static void require(Session session, boolean yes, String question) {
         if (!yes && !isPersonThere(session.env())) {
-            throw CommandFailure.usage(question + " This cannot be undone", "add --yes to confirm");
+            throw OperationFailure.usage(
+                    question + " This cannot be undone", "add --yes to confirm");
         }
         ask(session, yes, question);
     }
@@ -38,7 +37,7 @@ public final class Confirmation {
         env.err().print(question + " [y/N] ");
         env.err().flush();
         if (!answer(env).toLowerCase(Locale.ROOT).startsWith("y")) {
-            throw CommandFailure.failed("nothing was done", "answer y to confirm, or use --yes");
+            throw OperationFailure.failed("nothing was done", "answer y to confirm, or use --yes");
         }
     }
 

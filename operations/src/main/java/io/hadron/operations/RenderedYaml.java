@@ -1,4 +1,4 @@
-package io.hadron.cli.output;
+package io.hadron.operations;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Parses the simple YAML that nodes send: nested mappings and lists, indented by two spaces per
- * level, with text and whole numbers. Saves the command line a YAML library.
+ * level, with text and whole numbers. Loading a YAML library would slow the start of commands.
  */
 public final class RenderedYaml {
     private static final Pattern LINE =

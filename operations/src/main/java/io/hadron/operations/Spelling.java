@@ -1,4 +1,4 @@
-package io.hadron.cli.session;
+package io.hadron.operations;
 
 import java.util.ArrayList;
 import java.util.Collection;

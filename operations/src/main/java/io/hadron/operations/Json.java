@@ -1,4 +1,4 @@
-package io.hadron.cli.output;
+package io.hadron.operations;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON. Fields keep their order. */
@@ -92,7 +93,7 @@ public final class Json {
     }
 
     /** Writes the JSON on one line to a stream, without building the whole text in memory. */
-    static void write(JsonNode node, OutputStream out) throws IOException {
+    public static void write(JsonNode node, OutputStream out) throws IOException {
         STREAMING.writeValue(out, node);
     }
 
@@ -105,5 +106,10 @@ public final class Json {
     public static @Nullable String text(JsonNode node, String field) {
         JsonNode value = node.get(field);
         return value == null || !value.isTextual() ? null : value.textValue();
+    }
+
+    /** Returns the items of an array as texts. */
+    public static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -1,4 +1,4 @@
-package io.hadron.cli.session;
+package io.hadron.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

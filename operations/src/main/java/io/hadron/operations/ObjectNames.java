@@ -1,0 +1,124 @@
+package io.hadron.operations;
+
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.NamespaceName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the names of objects: {@code Stream/shop/orders} or {@code stream shop/orders}. */
+public final class ObjectNames {
+    private static final List<String> KINDS = List.of("Namespace", "Stream", "Group", "Pipeline");
+
+    private static final Map<String, String> KNOWN = new LinkedHashMap<>();
+
+    static {
+        for (String kind : KINDS) {
+            String lower = kind.toLowerCase(Locale.ROOT);
+            KNOWN.put(lower, kind);
+            KNOWN.put(lower + "s", kind);
+        }
+        KNOWN.put("ns", "Namespace");
+    }
+
+    private final Supplier<String> defaultNamespace;
+    private final @Nullable String given;
+
+    /**
+     * Creates a parser.
+     *
+     * @param defaultNamespace is asked only for names without a namespace
+     * @param given the namespace in which all names must be; null = any
+     */
+    public ObjectNames(Supplier<String> defaultNamespace, @Nullable String given) {
+        this.defaultNamespace = defaultNamespace;
+        this.given = given;
+    }
+
+    /** Returns the kind for a word, in any case, singular or plural. */
+    public static String kind(String word) {
+        String kind = KNOWN.get(word.toLowerCase(Locale.ROOT));
+        if (kind == null) {
+            throw OperationFailure.usage(
+                    "unknown kind " + Names.quoted(word),
+                    (Spelling.didYouMean(word, KINDS)
+                                    + " Kinds are "
+                                    + String.join(", ", KINDS)
+                                    + ".")
+                            .strip());
+        }
+        return kind;
+    }
+
+    public static boolean isKind(String word) {
+        return KNOWN.containsKey(word.toLowerCase(Locale.ROOT));
+    }
+
+    /** Parses {@code KIND/NAMESPACE/NAME}, {@code KIND/NAME} or {@code Namespace/NAME}. */
+    public ObjectRef parse(String text) {
+        int slash = text.indexOf('/');
+        if (slash < 0) {
+            throw OperationFailure.usage(
+                    Names.quoted(text) + " is not an object",
+                    "write KIND/NAMESPACE/NAME, for instance Stream/shop/orders");
+        }
+        return of(kind(text.substring(0, slash)), text.substring(slash + 1));
+    }
+
+    private ObjectRef of(String kind, String name) {
+        if (kind.equals("Namespace")) {
+            check("namespace", name, Names.namespaceProblem(name));
+            return new ObjectRef(kind, "", name);
+        }
+        return ref(kind, name);
+    }
+
+    /** Parses several objects: {@code Stream/shop/orders ...}, or a kind followed by names. */
+    public List<ObjectRef> list(List<String> words) {
+        if (words.isEmpty()) {
+            throw OperationFailure.usage(
+                    "no object is named",
+                    "write KIND/NAMESPACE/NAME, for instance Stream/shop/orders");
+        }
+        if (isKind(words.getFirst())) {
+            String kind = kind(words.getFirst());
+            if (words.size() == 1) {
+                throw OperationFailure.usage(
+                        "no " + kind + " is named", "write " + kind + "/NAMESPACE/NAME");
+            }
+            return words.stream().skip(1).map(name -> of(kind, name)).distinct().toList();
+        }
+        return words.stream().map(word -> parse(word)).distinct().toList();
+    }
+
+    /** Parses a name and checks it against the naming rules before any request is sent. */
+    public ObjectRef ref(String kind, String argument) {
+        int slash = argument.indexOf('/');
+        String namespace = slash < 0 ? defaultNamespace.get() : argument.substring(0, slash);
+        String name = argument.substring(slash + 1);
+        if (slash >= 0 && given != null && !given.equals(namespace)) {
+            throw OperationFailure.usage(
+                    argument + " is not in the namespace " + given,
+                    "remove --namespace, or the namespace in the name");
+        }
+        if (!namespace.equals(NamespaceName.SYSTEM.value())) {
+            check("namespace", namespace, Names.namespaceProblem(namespace));
+        }
+        check("name", name, Names.objectProblem(name));
+        return new ObjectRef(kind, namespace, name);
+    }
+
+    /** Fails as wrong usage if there is a problem. */
+    public static void check(String what, String value, @Nullable String problem) {
+        if (problem != null) {
+            throw OperationFailure.usage(
+                    what + " " + Names.quoted(value) + ": " + problem,
+                    "namespaces: 1-63 of a-z 0-9 -, no hyphen at an end; other names: 1-100 of"
+                            + " a-z A-Z 0-9 - _ .");
+        }
+    }
+}
