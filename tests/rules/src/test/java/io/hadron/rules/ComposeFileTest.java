@@ -20,11 +20,11 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * What {@code docker/compose.yaml} tells its nodes is what this version understands, and they find
- * each other by it. No container engine is needed.
+ * What {@code deploy/docker/compose.yaml} tells its nodes is what this version understands, and
+ * they find each other by it. No container engine is needed.
  */
 class ComposeFileTest {
-    private static final Path FILE = ROOT.resolve("docker/compose.yaml");
+    private static final Path FILE = ROOT.resolve("deploy/docker/compose.yaml");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+):-([^}]*)}");
 
     private final Map<String, ServerConfig> nodes = new LinkedHashMap<>();

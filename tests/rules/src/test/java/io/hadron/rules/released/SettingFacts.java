@@ -35,7 +35,7 @@ final class SettingFacts {
                         "hadron",
                         "packaging/launcher",
                         "packaging/clone",
-                        "docker",
+                        "deploy/docker",
                         "cli/src/main",
                         "server/src/main")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(place))) {

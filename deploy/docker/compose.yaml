@@ -1,7 +1,7 @@
 # Three nodes on one machine. The first time:
-#   HADRON_BOOTSTRAP=true docker compose -f docker/compose.yaml up
+#   HADRON_BOOTSTRAP=true docker compose -f deploy/docker/compose.yaml up
 # and from then on without HADRON_BOOTSTRAP: a first node that has lost its volume must not begin a second cluster. To replace it,
-# let it join the others: HADRON_JOIN=node-2:7401,node-3:7402 docker compose -f docker/compose.yaml up -d node-1
+# let it join the others: HADRON_JOIN=node-2:7401,node-3:7402 docker compose -f deploy/docker/compose.yaml up -d node-1
 # It gets a new number; remove the old one with: hadron node remove 1
 #
 # The image is built by Maven, without a container engine, and loaded from a file:
@@ -10,6 +10,8 @@
 # Nodes tell clients under which name they are found. Here that is localhost, for clients on this machine: localhost:7400, 7401 and 7402.
 # Clients in other containers can not connect to that. For them, and for other machines, set HADRON_ADVERTISED to a name or address of this
 # machine that all clients reach.
+#
+# Compose names the volumes after this folder. In a folder of another name, the nodes start with new volumes.
 
 x-node: &node
   image: ${HADRON_IMAGE:-hadron:latest}
