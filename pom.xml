@@ -586,13 +586,6 @@
       </build>
     </profile>
     <profile>
-      <!-- The container image, without a container engine: image/target/hadron-image.tar. -->
-      <id>image</id>
-      <modules>
-        <module>image</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- The formatter, Error Prone and NullAway. They take several times as long as the compiler, so
            other builds go without them. The formatter runs inside Maven, which needs a JDK 21 or newer for it. -->
       <id>lint</id>

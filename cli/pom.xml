@@ -109,4 +109,55 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Released scripts make the image with this profile, and load image/target/hadron-image.tar. -->
+      <id>image</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/../hadron</executable>
+                  <arguments>
+                    <argument>package</argument>
+                    <argument>--image</argument>
+                    <argument>${project.basedir}/../image/target/hadron-image.tar</argument>
+                  </arguments>
+                  <environmentVariables>
+                    <HADRON_NO_BUILD>1</HADRON_NO_BUILD>
+                  </environmentVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <configuration>
+              <rules>
+                <requireProperty>
+                  <property>image.base</property>
+                  <regex>scratch</regex>
+                  <regexMessage>For another base, see "Container" in docs/guide/install.md.</regexMessage>
+                </requireProperty>
+              </rules>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+      <properties>
+        <image.base>scratch</image.base>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -4,8 +4,8 @@
 # let it join the others: HADRON_JOIN=node-2:7401,node-3:7402 docker compose -f deploy/docker/compose.yaml up -d node-1
 # It gets a new number; remove the old one with: hadron node remove 1
 #
-# The image is built by Maven, without a container engine, and loaded from a file:
-#   mvn -Pimage -DskipTests package && docker load -i image/target/hadron-image.tar
+# The image is built without a container engine, and loaded from a file:
+#   ./hadron package --image target/image.tar && docker load -i target/image.tar
 #
 # Nodes tell clients under which name they are found. Here that is localhost, for clients on this machine: localhost:7400, 7401 and 7402.
 # Clients in other containers can not connect to that. For them, and for other machines, set HADRON_ADVERTISED to a name or address of this

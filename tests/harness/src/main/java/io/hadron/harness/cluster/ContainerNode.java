@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
+import com.sun.security.auth.module.UnixSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ final class ContainerNode implements Node {
                         .waitingFor(
                                 Wait.forLogMessage("ready .*\\n", 1)
                                         .withStartupTimeout(Duration.ofMinutes(3)));
-        made.setPortBindings(List.of(port + ":" + CLIENT_PORT));
+        made.setPortBindings(List.of("127.0.0.1:" + port + ":" + CLIENT_PORT));
         container = made;
         // Start each node on its own thread: the common pool may have only one, and nodes wait for
         // each other.
@@ -119,6 +120,8 @@ final class ContainerNode implements Node {
     private void bindData(CreateContainerCmd command) {
         HostConfig host = Objects.requireNonNullElseGet(command.getHostConfig(), HostConfig::new);
         command.withHostConfig(host.withBinds(new Bind(data.toString(), new Volume(DATA))));
+        // The harness reads and wipes the node's files, so they must be its own.
+        command.withUser(Long.toString(new UnixSystem().getUid()));
     }
 
     @Override
