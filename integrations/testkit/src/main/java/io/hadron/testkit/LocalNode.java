@@ -29,10 +29,11 @@ import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.ServerConfig;
-import io.hadron.server.network.ConnectionLimit;
+import io.hadron.server.network.NetworkContext;
 import io.hadron.server.network.NetworkEvents;
 import io.hadron.server.network.NetworkServer;
 import io.hadron.server.network.NodeGreeting;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.peer.PeerGate;
 import io.hadron.server.peer.PeerVersions;
@@ -85,8 +86,8 @@ final class LocalNode implements AutoCloseable {
             director.onEvents(state, events);
             watch.changed();
         });
-        network =
-                NetworkServer.start(
+        NetworkContext context =
+                new NetworkContext(
                         config,
                         new NodeGreeting(cluster.toString(), SELF.toString(), VERSION),
                         Requests.handler(
@@ -96,9 +97,8 @@ final class LocalNode implements AutoCloseable {
                                 partitions,
                                 watch,
                                 TrafficObserver.NONE),
-                        new NetworkEvents() {},
-                        buffers,
-                        ConnectionLimit.of(config.limits()));
+                        new NetworkEvents() {});
+        network = NetworkServer.start(new NodePorts(config), context, buffers);
         takeClockBack = EventClock.lend(network.port(), shard::now);
         shard.start();
         director.expect(1);

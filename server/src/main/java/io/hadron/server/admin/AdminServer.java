@@ -1,20 +1,15 @@
 package io.hadron.server.admin;
 
-import io.hadron.server.config.AdminConfig;
-import io.netty.bootstrap.ServerBootstrap;
+import io.hadron.server.network.NodePorts;
+import io.hadron.server.network.SocketSetup;
+import io.hadron.server.network.Transport;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.timeout.ReadTimeoutHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
@@ -52,36 +47,15 @@ public final class AdminServer implements AutoCloseable {
      * @throws IOException if the port cannot be bound
      */
     public static AdminServer start(
-            AdminConfig config,
+            NodePorts ports,
             Supplier<Readiness> readiness,
             Supplier<String> metrics,
             Runnable evicted)
             throws IOException {
-        EventLoopGroup loop =
-                new MultiThreadIoEventLoopGroup(
-                        1,
-                        new DefaultThreadFactory("hadron-admin", true),
-                        NioIoHandler.newFactory());
-        ChannelFuture bound =
-                new ServerBootstrap()
-                        .group(loop)
-                        .channel(NioServerSocketChannel.class)
-                        .option(ChannelOption.SO_REUSEADDR, true)
-                        .childHandler(new Pipeline(new AdminPages(readiness, metrics), evicted))
-                        .bind(config.host(), config.port())
-                        .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            loop.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-            throw new IOException(
-                    "cannot listen on "
-                            + config.host()
-                            + ":"
-                            + config.port()
-                            + " (admin.port): "
-                            + bound.cause().getMessage(),
-                    bound.cause());
-        }
-        return new AdminServer(loop, bound.channel());
+        EventLoopGroup loop = Transport.NIO.loops(1, "hadron-admin");
+        Pipeline connections = new Pipeline(new AdminPages(readiness, metrics), evicted);
+        return new AdminServer(
+                loop, ports.openAdmin(SocketSetup.withDefaults(Transport.NIO, loop), connections));
     }
 
     /** The bound port. */

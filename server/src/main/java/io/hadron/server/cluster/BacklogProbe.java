@@ -4,6 +4,8 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import java.io.IOException;
 
 /** Asks a node for the unfinished work on the partitions that it leads. */
@@ -14,6 +16,7 @@ public final class BacklogProbe {
     public static BacklogResponse ask(String address, BacklogRequest request) throws IOException {
         try {
             return WireCall.call(
+                    new NodePorts(ServerConfig.defaults()),
                     HostPort.parse("the address of a node", address),
                     Method.BACKLOG,
                     request,

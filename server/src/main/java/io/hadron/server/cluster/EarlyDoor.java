@@ -12,9 +12,9 @@ import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.JoinBody;
 import io.hadron.proto.wire.JoinRequest;
 import io.hadron.proto.wire.JoinResponse;
+import io.hadron.server.network.NodePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -30,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 final class EarlyDoor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyDoor.class);
-    private static final int BACKLOG = 128;
     private static final int MAX_GUESTS = 64;
     private static final int READ_MS = 5_000;
 
@@ -52,18 +51,9 @@ final class EarlyDoor implements AutoCloseable {
      *
      * @throws IOException if the port cannot be bound
      */
-    static EarlyDoor open(
-            InetSocketAddress address, JoinProofs proofs, UUID cluster, Whereabouts whereabouts)
+    static EarlyDoor open(NodePorts ports, JoinProofs proofs, UUID cluster, Whereabouts whereabouts)
             throws IOException {
-        ServerSocket port = new ServerSocket();
-        try {
-            port.setReuseAddress(true);
-            port.bind(address, BACKLOG);
-        } catch (IOException e) {
-            port.close();
-            throw e;
-        }
-        EarlyDoor door = new EarlyDoor(port, proofs, cluster, whereabouts);
+        EarlyDoor door = new EarlyDoor(ports.openBrokerEarly(), proofs, cluster, whereabouts);
         Thread.ofVirtual().name("early-door").start(door::accept);
         return door;
     }

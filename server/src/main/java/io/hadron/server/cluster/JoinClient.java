@@ -11,6 +11,7 @@ import io.hadron.proto.wire.JoinBody;
 import io.hadron.proto.wire.JoinRequest;
 import io.hadron.proto.wire.JoinResponse;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.peer.ClusterSecret;
 import java.io.IOException;
 import java.net.SocketException;
@@ -48,11 +49,14 @@ public final class JoinClient {
     public record Joined(
             UUID cluster, NodeId node, Map<NodeId, String> controllers, boolean admitted) {}
 
+    private final NodePorts ports;
     private final JoinProofs proofs;
     private final List<HostPort> targets;
     private final Duration patience;
 
-    public JoinClient(ClusterSecret secret, List<HostPort> targets, Duration patience) {
+    public JoinClient(
+            NodePorts ports, ClusterSecret secret, List<HostPort> targets, Duration patience) {
+        this.ports = ports;
         this.proofs = new JoinProofs(secret);
         this.targets = List.copyOf(targets);
         this.patience = patience;
@@ -171,7 +175,7 @@ public final class JoinClient {
             throws IOException, WireCall.FailedException, JoinException {
         JoinRequest first = JoinRequest.newBuilder().setBody(ByteString.copyFrom(body)).build();
         byte[] cookie =
-                WireCall.call(target, Method.JOIN, first, JoinResponse.parser())
+                WireCall.call(ports, target, Method.JOIN, first, JoinResponse.parser())
                         .getCookie()
                         .toByteArray();
         JoinRequest second =
@@ -179,7 +183,8 @@ public final class JoinClient {
                         .setCookie(ByteString.copyFrom(cookie))
                         .setProof(ByteString.copyFrom(proofs.asking(body, cookie)))
                         .build();
-        JoinResponse response = WireCall.call(target, Method.JOIN, second, JoinResponse.parser());
+        JoinResponse response =
+                WireCall.call(ports, target, Method.JOIN, second, JoinResponse.parser());
         byte[] answer = response.getAnswer().toByteArray();
         if (!proofs.provesAnswering(response.getProof().toByteArray(), body, answer)) {
             throw new JoinException(

@@ -3,10 +3,10 @@ package io.hadron.server.cluster;
 import io.hadron.proto.wire.JoinAnswer;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.peer.ClusterSecret;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -46,6 +46,7 @@ public final class Search implements AutoCloseable {
     public record SearchResult(int asked, OptionalLong session, @Nullable Place twin) {}
 
     private final ServerConfig config;
+    private final NodePorts ports;
     private final UUID cluster;
     private final Whereabouts whereabouts;
     private final JoinClient client;
@@ -56,12 +57,14 @@ public final class Search implements AutoCloseable {
     /** Used first by the thread that starts the node, then by the loop. */
     private int rounds;
 
-    public Search(ServerConfig config, UUID cluster, Whereabouts whereabouts) {
+    public Search(ServerConfig config, NodePorts ports, UUID cluster, Whereabouts whereabouts) {
         this.config = config;
+        this.ports = ports;
         this.cluster = cluster;
         this.whereabouts = whereabouts;
         this.client =
-                new JoinClient(new ClusterSecret(config.cluster().secret()), List.of(), PATIENCE);
+                new JoinClient(
+                        ports, new ClusterSecret(config.cluster().secret()), List.of(), PATIENCE);
     }
 
     /**
@@ -73,7 +76,7 @@ public final class Search implements AutoCloseable {
         if (config.listen().port() != 0) {
             door =
                     EarlyDoor.open(
-                            new InetSocketAddress(config.listen().host(), config.listen().port()),
+                            ports,
                             new JoinProofs(new ClusterSecret(config.cluster().secret())),
                             cluster,
                             whereabouts);

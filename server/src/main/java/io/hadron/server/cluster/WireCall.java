@@ -11,12 +11,10 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.network.NodePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +23,6 @@ final class WireCall {
     /** Client name of nodes that join or start. */
     static final String CLIENT = "joining node";
 
-    private static final int CONNECT_MS = 3_000;
     private static final int ANSWER_MS = 30_000;
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 
@@ -49,9 +46,9 @@ final class WireCall {
     private WireCall() {}
 
     static <M extends MessageLite> M call(
-            HostPort target, Method method, MessageLite request, Parser<M> answer)
+            NodePorts ports, HostPort target, Method method, MessageLite request, Parser<M> answer)
             throws IOException, FailedException {
-        try (Socket socket = connect(target)) {
+        try (Socket socket = ports.dialBroker(target)) {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(ANSWER_MS);
             send(
@@ -79,22 +76,6 @@ final class WireCall {
         } catch (FrameException e) {
             throw new IOException(target + " does not speak the broker protocol: " + e, e);
         }
-    }
-
-    /** Connects to the first address of the host that accepts. */
-    private static Socket connect(HostPort target) throws IOException {
-        IOException failure = null;
-        for (InetAddress address : InetAddress.getAllByName(target.host())) {
-            Socket socket = new Socket();
-            try {
-                socket.connect(new InetSocketAddress(address, target.port()), CONNECT_MS);
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                failure = failure == null ? e : failure;
-            }
-        }
-        throw failure == null ? new UnknownHostException(target.host()) : failure;
     }
 
     static void send(

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** The state that all connections of a node share. */
-final class NetworkContext {
+public final class NetworkContext {
     private final ServerConfig config;
     private final NodeGreeting greeting;
     private final RequestHandler handler;
@@ -23,7 +23,7 @@ final class NetworkContext {
     private final AtomicLong sessions = new AtomicLong();
     private final ConnectionLimit limit;
 
-    NetworkContext(
+    public NetworkContext(
             ServerConfig config,
             NodeGreeting greeting,
             RequestHandler handler,
@@ -31,7 +31,7 @@ final class NetworkContext {
         this(config, greeting, handler, events, ConnectionLimit.of(config.limits()));
     }
 
-    NetworkContext(
+    public NetworkContext(
             ServerConfig config,
             NodeGreeting greeting,
             RequestHandler handler,

@@ -3,15 +3,9 @@ package io.hadron.server.network;
 import io.hadron.control.session.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
-import io.hadron.server.config.ServerConfig;
-import io.hadron.server.session.RequestHandler;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.DuplexChannel;
 import java.io.IOException;
@@ -23,7 +17,6 @@ import org.slf4j.LoggerFactory;
 /** The broker port of a node. */
 public final class NetworkServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkServer.class);
-    private static final int BACKLOG = 1024;
     private static final long TELL_MS = 1000;
     private static final long CLOSE_WAIT_MS = 3000;
 
@@ -37,93 +30,44 @@ public final class NetworkServer implements AutoCloseable {
         this.listening = listening;
     }
 
-    /** Starts with the connection limit of the settings. */
-    static NetworkServer start(
-            ServerConfig config,
-            NodeGreeting greeting,
-            RequestHandler handler,
-            NetworkEvents events,
-            PooledBuffers buffers)
-            throws IOException {
-        ConnectionLimit limit = ConnectionLimit.of(config.limits());
-        return start(config, greeting, handler, events, buffers, limit);
-    }
-
     /**
-     * Opens the port and begins to serve clients.
+     * Opens the port and begins to serve clients. The context's handler is called on event loops.
      *
-     * @param handler receives the requests, on event loops
      * @throws IOException if the port cannot be bound
      */
     public static NetworkServer start(
-            ServerConfig config,
-            NodeGreeting greeting,
-            RequestHandler handler,
-            NetworkEvents events,
-            PooledBuffers buffers,
-            ConnectionLimit limit)
-            throws IOException {
-        return start(
-                new NetworkContext(config, greeting, handler, events, limit),
-                new InetSocketAddress(config.listen().host(), config.listen().port()),
-                buffers,
-                Transport.best());
+            NodePorts ports, NetworkContext context, PooledBuffers buffers) throws IOException {
+        return start(ports, context, buffers, Transport.best());
     }
 
     static NetworkServer start(
-            NetworkContext context,
-            InetSocketAddress address,
-            PooledBuffers buffers,
-            Transport transport)
+            NodePorts ports, NetworkContext context, PooledBuffers buffers, Transport transport)
             throws IOException {
         EventLoopGroup loops = transport.loops(context.network().ioThreads(), "hadron-io");
-        ChannelFuture bound =
-                new ServerBootstrap()
-                        .group(loops)
-                        .channel(transport.serverChannel())
-                        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                        .option(ChannelOption.SO_REUSEADDR, true)
-                        .childOption(ChannelOption.ALLOCATOR, buffers.allocator())
-                        .childOption(
-                                ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(
-                                        context.network().receiveBuffer().toInt()))
-                        .childOption(
-                                ChannelOption.WRITE_BUFFER_WATER_MARK,
-                                new WriteBufferWaterMark(
-                                        Limits.LOW_WATER_BYTES, Limits.LOW_WATER_BYTES))
-                        .childOption(ChannelOption.TCP_NODELAY, true)
-                        .childOption(ChannelOption.SO_KEEPALIVE, true)
-                        .childHandler(
-                                new ChannelInitializer<Channel>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        channel.pipeline()
-                                                .addLast(
-                                                        new Connection(
-                                                                (DuplexChannel) channel, context));
-                                    }
-                                })
-                        .bind(address)
-                        .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            loops.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-            throw new IOException(
-                    "cannot listen on "
-                            + address.getHostString()
-                            + ":"
-                            + address.getPort()
-                            + " (listen.port): "
-                            + bound.cause().getMessage(),
-                    bound.cause());
-        }
-        NetworkServer server = new NetworkServer(context, loops, bound.channel());
+        SocketSetup setup =
+                SocketSetup.forBatches(
+                        transport,
+                        loops,
+                        buffers,
+                        context.network().receiveBuffer().toInt(),
+                        new WriteBufferWaterMark(Limits.LOW_WATER_BYTES, Limits.LOW_WATER_BYTES));
+        Channel listening = ports.openBroker(setup, initializer(context));
+        NetworkServer server = new NetworkServer(context, loops, listening);
         var _ =
                 loops.next()
                         .scheduleWithFixedDelay(
                                 server::tellWhy, TELL_MS, TELL_MS, TimeUnit.MILLISECONDS);
-        LOG.info("listening on {} ({})", bound.channel().localAddress(), transport);
+        LOG.info("listening on {} ({})", listening.localAddress(), transport);
         return server;
+    }
+
+    private static ChannelInitializer<DuplexChannel> initializer(NetworkContext context) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(DuplexChannel channel) {
+                channel.pipeline().addLast(new Connection(channel, context));
+            }
+        };
     }
 
     /** Tells waiting clients why they wait. */

@@ -2,7 +2,6 @@ package io.hadron.server.network;
 
 import io.hadron.control.session.Payload;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 
 /** Converts payloads to Netty buffers, for the network between nodes. */
@@ -14,10 +13,5 @@ public final class PayloadBuffers {
         return payload instanceof NettyPayload pooled
                 ? pooled.forWrite()
                 : Unpooled.wrappedBuffer(payload.bytes());
-    }
-
-    /** The allocator for connections. */
-    public static ByteBufAllocator allocator(PooledBuffers buffers) {
-        return buffers.allocator();
     }
 }

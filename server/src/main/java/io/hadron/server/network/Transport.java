@@ -33,12 +33,12 @@ public enum Transport {
     }
 
     /** The listening socket's class. */
-    public Class<? extends ServerChannel> serverChannel() {
+    Class<? extends ServerChannel> serverChannel() {
         return this == EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
     /** The class of sockets that connect. */
-    public Class<? extends Channel> channel() {
+    Class<? extends Channel> channel() {
         return this == EPOLL ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 }

@@ -11,6 +11,7 @@ import io.hadron.raft.controller.ForcedController;
 import io.hadron.raft.controller.ForcedController.Others;
 import io.hadron.server.cluster.Whereabouts;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import io.hadron.storage.StoreIdentity;
 import io.hadron.storage.rocksdb.RocksStore;
 import java.io.IOException;
@@ -69,11 +70,12 @@ public final class ControllerRecovery {
                             throw new IllegalStateException("a recovery never creates a node");
                         });
         StoreIdentity store = stopped(data);
-        OldCopyCheck check = new OldCopyCheck(config, store, new Nobody(), false);
+        NodePorts ports = new NodePorts(config);
+        OldCopyCheck check = new OldCopyCheck(config, ports, store, new Nobody(), false);
         Set<NodeId> lost = givenUp.stream().map(NodeId::new).collect(Collectors.toSet());
         try (ForcedController controller =
                 ForcedController.open(
-                        ControllerStart.settings(config, identity, store.storeId()),
+                        ControllerStart.settings(config, ports, identity, store.storeId()),
                         ControllerStart.openMetadata(data.resolve("metadata")),
                         check)) {
             Whereabouts others = check.whereabouts();

@@ -10,6 +10,7 @@ import io.hadron.raft.controller.RatisController;
 import io.hadron.server.cluster.Search;
 import io.hadron.server.cluster.Whereabouts;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import io.hadron.storage.MetadataStore;
 import io.hadron.storage.MetadataStoreException;
 import io.hadron.storage.Store;
@@ -33,11 +34,13 @@ final class ControllerStart {
             "The data directory must be whole: store, metadata and controller together. Put back what is missing, or restore a backup.";
 
     private final ServerConfig config;
+    private final NodePorts ports;
     private volatile @Nullable Whereabouts whereabouts;
     private @Nullable Search search;
 
-    ControllerStart(ServerConfig config) {
+    ControllerStart(ServerConfig config, NodePorts ports) {
         this.config = config;
+        this.ports = ports;
     }
 
     /**
@@ -50,11 +53,12 @@ final class ControllerStart {
             throws NodeStartException {
         Path data = config.node().data();
         MetadataStore metadata = openMetadata(data.resolve("metadata"));
-        OldCopyCheck check = new OldCopyCheck(config, store.identity(), hooks.listener(), true);
+        OldCopyCheck check =
+                new OldCopyCheck(config, ports, store.identity(), hooks.listener(), true);
         try {
             ClusterController started =
                     RatisController.start(
-                            settings(config, identity, store.identity().storeId()),
+                            settings(config, ports, identity, store.identity().storeId()),
                             metadata,
                             new ControllerHooks(
                                     check, hooks.fatal(), hooks.metrics(), hooks.duty()));
@@ -124,21 +128,18 @@ final class ControllerStart {
         }
     }
 
-    static ControllerConfig settings(ServerConfig config, NodeIdentity identity, UUID storeId) {
-        var own = config.controller();
-        String advertised =
-                own.advertised().isEmpty() || own.port() == 0
-                        ? ""
-                        : own.addressForPeers(own.port()).toString();
+    static ControllerConfig settings(
+            ServerConfig config, NodePorts ports, NodeIdentity identity, UUID storeId) {
         NodeIdentity.First first = identity.first();
         return new ControllerConfig(
                 config.node().data().resolve("controller"),
                 new ControllerConfig.Identity(
                         identity.cluster(), new NodeId(identity.node()), storeId),
                 mode(identity),
-                new ControllerConfig.Listen(own.host(), own.port(), advertised),
+                ports.controller(),
                 first == null ? Map.of() : first.founded().controllers(),
-                new ControllerConfig.Timing(timing(config).electionTimeout(), own.timeout()));
+                new ControllerConfig.Timing(
+                        timing(config).electionTimeout(), config.controller().timeout()));
     }
 
     private static ControllerConfig.Mode mode(NodeIdentity identity) {

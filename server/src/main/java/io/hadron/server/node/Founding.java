@@ -7,6 +7,7 @@ import io.hadron.server.cluster.JoinClient;
 import io.hadron.server.cluster.JoinException;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.peer.ClusterSecret;
 import io.hadron.server.peer.PeerVersions;
 import java.nio.file.Path;
@@ -23,11 +24,13 @@ final class Founding implements NodeIdentity.Founder {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final ServerConfig config;
+    private final NodePorts ports;
     private final String version;
     private final CallOff callOff;
 
-    Founding(ServerConfig config, String version, CallOff callOff) {
+    Founding(ServerConfig config, NodePorts ports, String version, CallOff callOff) {
         this.config = config;
+        this.ports = ports;
         this.callOff = callOff;
         this.version = version;
     }
@@ -108,6 +111,7 @@ final class Founding implements NodeIdentity.Founder {
             throws NodeStartException, InterruptedException {
         JoinClient client =
                 new JoinClient(
+                        ports,
                         new ClusterSecret(config.cluster().secret()),
                         config.cluster().joinTargets(),
                         PATIENCE);

@@ -11,8 +11,10 @@ import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.logging.StandardError;
 import io.hadron.server.metrics.BrokerMetrics;
+import io.hadron.server.network.NetworkContext;
 import io.hadron.server.network.NetworkServer;
 import io.hadron.server.network.NodeGreeting;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.peer.ClusterSecret;
 import io.hadron.server.peer.NettyPeerNetwork;
@@ -34,6 +36,7 @@ public final class HadronNode implements AutoCloseable {
     private final ServerConfig config;
     private final String version;
     private final CallOff callOff;
+    private final NodePorts ports;
     private final Founding founding;
     private final ControllerStart starting;
     private final FileHandles files = FileHandles.ofProcess();
@@ -52,8 +55,9 @@ public final class HadronNode implements AutoCloseable {
         this.version = version;
         this.callOff = callOff;
         this.catchUp = new CatchUpWatch(config.replication(), space);
-        this.founding = new Founding(config, version, callOff);
-        this.starting = new ControllerStart(config);
+        this.ports = new NodePorts(config);
+        this.founding = new Founding(config, ports, version, callOff);
+        this.starting = new ControllerStart(config, ports);
     }
 
     /** Starts a node and waits until it serves. */
@@ -118,7 +122,7 @@ public final class HadronNode implements AutoCloseable {
                     openPort(
                             () ->
                                     AdminServer.start(
-                                            config.admin(),
+                                            ports,
                                             () -> readiness.get(),
                                             metrics::scrape,
                                             metrics.network()::refusedByAdmin),
@@ -206,19 +210,19 @@ public final class HadronNode implements AutoCloseable {
                                 watch,
                                 groups.traffic()),
                         () -> readiness.get());
+        NodeGreeting greeting =
+                new NodeGreeting(
+                        identity.cluster().toString(), Integer.toString(identity.node()), version);
+        NetworkContext context =
+                new NetworkContext(
+                        config,
+                        greeting,
+                        gate,
+                        metrics.network(),
+                        files.connections(config.limits()));
         network =
                 openPort(
-                        () ->
-                                NetworkServer.start(
-                                        config,
-                                        new NodeGreeting(
-                                                identity.cluster().toString(),
-                                                Integer.toString(identity.node()),
-                                                version),
-                                        gate,
-                                        metrics.network(),
-                                        storage.buffers(),
-                                        files.connections(config.limits())),
+                        () -> NetworkServer.start(ports, context, storage.buffers()),
                         "listen.port (--port)");
         parts.undoWith(groups.director()::close);
         return gate;
@@ -236,6 +240,7 @@ public final class HadronNode implements AutoCloseable {
         return openPort(
                 () ->
                         NettyPeerNetwork.bind(
+                                ports,
                                 config.peer(),
                                 new ClusterSecret(secret),
                                 storage.buffers(),

@@ -10,6 +10,7 @@ import io.hadron.server.cluster.Search;
 import io.hadron.server.cluster.Whereabouts;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import io.hadron.storage.StoreIdentity;
 import java.io.IOException;
 import java.util.List;
@@ -40,6 +41,7 @@ final class OldCopyCheck implements ControllerListener {
     private static final long TWIN_PAUSE_MS = 100;
 
     private final ServerConfig config;
+    private final NodePorts ports;
     private final StoreIdentity self;
     private final ControllerListener listener;
     private final boolean serves;
@@ -53,8 +55,13 @@ final class OldCopyCheck implements ControllerListener {
      * @param serves whether the node will serve, so that the others may connect to it
      */
     OldCopyCheck(
-            ServerConfig config, StoreIdentity self, ControllerListener listener, boolean serves) {
+            ServerConfig config,
+            NodePorts ports,
+            StoreIdentity self,
+            ControllerListener listener,
+            boolean serves) {
         this.config = config;
+        this.ports = ports;
         this.self = self;
         this.listener = listener;
         this.serves = serves;
@@ -82,7 +89,7 @@ final class OldCopyCheck implements ControllerListener {
             if (!config.cluster().secret().isEmpty()) {
                 whereabouts = new Whereabouts(place(state), () -> state, System::nanoTime);
                 if (state.nodes().stream().anyMatch(this::isOther)) {
-                    search = new Search(config, self.clusterId(), whereabouts);
+                    search = new Search(config, ports, self.clusterId(), whereabouts);
                     check(search);
                 } else if (!state.nodes().isEmpty() && !config.cluster().join().isEmpty()) {
                     warnOfJoin();
@@ -153,10 +160,7 @@ final class OldCopyCheck implements ControllerListener {
                 others.open();
             } catch (IOException e) {
                 throw new NodeStartException(
-                        "cannot listen on "
-                                + new HostPort(config.listen().host(), config.listen().port())
-                                + " (listen.port): "
-                                + e.getMessage(),
+                        String.valueOf(e.getMessage()),
                         "Stop what uses the port, or set listen.port (--port).");
             }
         }

@@ -10,17 +10,14 @@ import io.hadron.proto.wire.peer.PeerIdentity;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.PeerConfig;
 import io.hadron.server.metrics.PeerFigures;
-import io.hadron.server.network.PayloadBuffers;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
+import io.hadron.server.network.SocketSetup;
 import io.hadron.server.network.Transport;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -45,9 +42,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, PeerConnection.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(NettyPeerNetwork.class);
-    private static final int BACKLOG = 128;
-    static final int RECEIVE_BYTES = 256 << 10;
-    static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(1 << 20, 4 << 20);
+    private static final int RECEIVE_BYTES = 256 << 10;
+    private static final WriteBufferWaterMark WATER_MARK =
+            new WriteBufferWaterMark(1 << 20, 4 << 20);
     private static final long CLOSE_WAIT_MS = 1000;
     private static final int MAX_NOTED = 1000;
 
@@ -65,7 +62,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
     private final PooledBuffers buffers;
     private final UnaryOperator<BufferPool> arrivals;
     private final PeerEvents events;
-    private final Transport transport;
+    private final SocketSetup setup;
     private final EventLoopGroup group;
     private final EventLoop loop;
     private final PeerDialer dialer;
@@ -78,28 +75,22 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
     private volatile boolean closed;
 
     private NettyPeerNetwork(
+            NodePorts ports,
             PeerConfig config,
             ClusterSecret secret,
             PooledBuffers buffers,
             UnaryOperator<BufferPool> arrivals,
-            PeerEvents events,
-            Transport transport) {
+            PeerEvents events) {
         this.config = config;
         this.secret = secret;
         this.buffers = buffers;
         this.arrivals = arrivals;
         this.events = events;
-        this.transport = transport;
+        Transport transport = Transport.best();
         this.group = transport.loops(1, "hadron-peer");
         this.loop = group.next();
-        this.dialer =
-                new PeerDialer(
-                        loop,
-                        this::onLoop,
-                        transport,
-                        buffers,
-                        config.timeout(),
-                        this::initializer);
+        this.setup = SocketSetup.forBatches(transport, group, buffers, RECEIVE_BYTES, WATER_MARK);
+        this.dialer = new PeerDialer(loop, this::onLoop, ports, setup, this::initializer);
     }
 
     /**
@@ -109,6 +100,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
      * @throws IOException if the port cannot be bound
      */
     public static NettyPeerNetwork bind(
+            NodePorts ports,
             PeerConfig config,
             ClusterSecret secret,
             PooledBuffers buffers,
@@ -116,41 +108,9 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
             PeerEvents events)
             throws IOException {
         NettyPeerNetwork network =
-                new NettyPeerNetwork(config, secret, buffers, arrivals, events, Transport.best());
-        network.listen();
+                new NettyPeerNetwork(ports, config, secret, buffers, arrivals, events);
+        network.listening = ports.openPeer(network.setup, network.initializer(null));
         return network;
-    }
-
-    private void listen() throws IOException {
-        ChannelFuture bound =
-                new ServerBootstrap()
-                        .group(group)
-                        .channel(transport.serverChannel())
-                        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                        .option(ChannelOption.SO_REUSEADDR, true)
-                        .option(ChannelOption.AUTO_READ, false)
-                        .childOption(ChannelOption.ALLOCATOR, PayloadBuffers.allocator(buffers))
-                        .childOption(ChannelOption.TCP_NODELAY, true)
-                        .childOption(ChannelOption.SO_KEEPALIVE, true)
-                        .childOption(
-                                ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(RECEIVE_BYTES))
-                        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-                        .childHandler(initializer(null))
-                        .bind(new InetSocketAddress(config.host(), config.port()))
-                        .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-            throw new IOException(
-                    "cannot listen on "
-                            + config.host()
-                            + ":"
-                            + config.port()
-                            + " (peer.port): "
-                            + bound.cause().getMessage(),
-                    bound.cause());
-        }
-        listening = bound.channel();
     }
 
     /** Begins to accept and make connections, with the given identity. */

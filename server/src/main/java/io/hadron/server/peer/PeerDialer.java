@@ -2,21 +2,16 @@ package io.hadron.server.peer;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.server.config.HostPort;
-import io.hadron.server.network.PayloadBuffers;
-import io.hadron.server.network.PooledBuffers;
-import io.hadron.server.network.Transport;
-import io.netty.bootstrap.Bootstrap;
+import io.hadron.server.network.NodePorts;
+import io.hadron.server.network.SocketSetup;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,30 +22,26 @@ import org.jspecify.annotations.Nullable;
 final class PeerDialer {
     private final EventLoop loop;
     private final Consumer<Runnable> onLoop;
-    private final Transport transport;
-    private final PooledBuffers buffers;
-    private final Duration timeout;
+    private final NodePorts ports;
+    private final SocketSetup setup;
     private final Function<NodeId, ChannelHandler> handlers;
 
     /**
      * Makes the dialer of a network.
      *
      * @param onLoop runs tasks on the event loop
-     * @param timeout for an attempt to connect
      * @param handlers makes the handler of a connection to a node
      */
     PeerDialer(
             EventLoop loop,
             Consumer<Runnable> onLoop,
-            Transport transport,
-            PooledBuffers buffers,
-            Duration timeout,
+            NodePorts ports,
+            SocketSetup setup,
             Function<NodeId, ChannelHandler> handlers) {
         this.loop = loop;
         this.onLoop = onLoop;
-        this.transport = transport;
-        this.buffers = buffers;
-        this.timeout = timeout;
+        this.ports = ports;
+        this.setup = setup;
         this.handlers = handlers;
     }
 
@@ -101,23 +92,9 @@ final class PeerDialer {
             link.failed(new UnknownHostException(address.getHostString()), "");
             return;
         }
-        ChannelFuture connecting =
-                new Bootstrap()
-                        .group(loop)
-                        .channel(transport.channel())
-                        .option(ChannelOption.ALLOCATOR, PayloadBuffers.allocator(buffers))
-                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout.toMillis())
-                        .option(ChannelOption.TCP_NODELAY, true)
-                        .option(ChannelOption.SO_KEEPALIVE, true)
-                        .option(
-                                ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(NettyPeerNetwork.RECEIVE_BYTES))
-                        .option(ChannelOption.WRITE_BUFFER_WATER_MARK, NettyPeerNetwork.WATER_MARK)
-                        .handler(
-                                knock
-                                        ? new ChannelInboundHandlerAdapter()
-                                        : handlers.apply(link.node()))
-                        .connect(address);
+        ChannelHandler handler =
+                knock ? new ChannelInboundHandlerAdapter() : handlers.apply(link.node());
+        ChannelFuture connecting = ports.dialPeer(address, setup, handler);
         connecting.addListener(done -> {
             Throwable now = connecting.cause();
             Throwable why = before == null || PeerLink.isRefusal(before) ? now : before;

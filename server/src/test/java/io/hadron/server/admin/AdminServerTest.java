@@ -10,6 +10,7 @@ import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.metrics.GroupLag;
 import io.hadron.server.metrics.PeerFigures;
 import io.hadron.server.metrics.ReplicationFigures;
+import io.hadron.server.network.NodePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -35,7 +36,9 @@ class AdminServerTest {
     @BeforeEach
     void start() throws IOException {
         ServerConfig config = ConfigLoader.parse("test", "admin: {port: 0}");
-        server = AdminServer.start(config.admin(), () -> readiness, metrics::scrape, () -> {});
+        server =
+                AdminServer.start(
+                        new NodePorts(config), () -> readiness, metrics::scrape, () -> {});
     }
 
     @AfterEach

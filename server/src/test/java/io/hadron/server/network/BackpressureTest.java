@@ -58,12 +58,12 @@ class BackpressureTest {
                     }
                 };
         return NetworkServer.start(
+                new NodePorts(ConfigLoader.parse("test", "listen: {port: 0}")),
                 new NetworkContext(
                         ConfigLoader.parse("test", config),
                         new NodeGreeting("c-1", "n-1", "0.1"),
                         handler,
                         events),
-                new java.net.InetSocketAddress(java.net.InetAddress.getLoopbackAddress(), 0),
                 buffers,
                 transport);
     }

@@ -39,12 +39,15 @@ class HostileFramesTest {
     void start() throws Exception {
         leaks.watch();
         buffers = new PooledBuffers(2);
+        var config = ConfigLoader.parse("test", CONFIG);
         server =
                 NetworkServer.start(
-                        ConfigLoader.parse("test", CONFIG),
-                        new NodeGreeting("c-1", "n-1", "0.1"),
-                        handler,
-                        NetworkEvents.NONE,
+                        new NodePorts(config),
+                        new NetworkContext(
+                                config,
+                                new NodeGreeting("c-1", "n-1", "0.1"),
+                                handler,
+                                NetworkEvents.NONE),
                         buffers);
     }
 

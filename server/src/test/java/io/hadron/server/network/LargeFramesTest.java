@@ -28,6 +28,7 @@ class LargeFramesTest {
         PooledBuffers buffers = new PooledBuffers(2);
         NetworkServer server =
                 NetworkServer.start(
+                        new NodePorts(ConfigLoader.parse("test", "listen: {port: 0}")),
                         new NetworkContext(
                                 ConfigLoader.parse(
                                         "test",
@@ -40,8 +41,6 @@ class LargeFramesTest {
                                         largestRead.accumulate(bytes);
                                     }
                                 }),
-                        new java.net.InetSocketAddress(
-                                java.net.InetAddress.getLoopbackAddress(), 0),
                         buffers,
                         transport);
         try (WireClient client = WireClient.greeted(server.port())) {

@@ -25,12 +25,15 @@ class NetworkServerTest {
     @BeforeEach
     void start() throws Exception {
         leaks.watch();
+        var config = ConfigLoader.parse("test", "listen: {port: 0}");
         server =
                 NetworkServer.start(
-                        ConfigLoader.parse("test", "listen: {port: 0}"),
-                        new NodeGreeting("c-1", "n-1", "0.1"),
-                        handler,
-                        NetworkEvents.NONE,
+                        new NodePorts(config),
+                        new NetworkContext(
+                                config,
+                                new NodeGreeting("c-1", "n-1", "0.1"),
+                                handler,
+                                NetworkEvents.NONE),
                         buffers);
     }
 

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.network.NodePorts;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +45,8 @@ class FoundingTest {
                 cluster: {%s}
                 """
                         .formatted(listen, cluster);
-        return new Founding(ConfigLoader.parse("test", config), "1", new CallOff())
+        var settings = ConfigLoader.parse("test", config);
+        return new Founding(settings, new NodePorts(settings), "1", new CallOff())
                 .found(UUID.randomUUID());
     }
 

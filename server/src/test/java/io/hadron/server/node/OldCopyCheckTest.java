@@ -11,6 +11,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerListener;
 import io.hadron.core.model.NodeId;
 import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.network.NodePorts;
 import io.hadron.storage.StoreIdentity;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,8 @@ class OldCopyCheckTest implements ControllerListener {
         logger.addAppender(lines);
         try {
             StoreIdentity store = new StoreIdentity(new UUID(1, 1), 1, new UUID(2, 1), 1);
-            new OldCopyCheck(ConfigLoader.parse("test", config), store, this, true)
+            var settings = ConfigLoader.parse("test", config);
+            new OldCopyCheck(settings, new NodePorts(settings), store, this, true)
                     .onOpened(StartedNodes.of(List.of(members)));
         } finally {
             logger.detachAppender(lines);

@@ -6,6 +6,7 @@ import io.hadron.core.replication.PeerMessage;
 import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import java.io.IOException;
 import java.util.List;
@@ -35,9 +36,11 @@ final class Watched implements PeerEvents, AutoCloseable {
     Watched(int id, int port, String secret, String settings) throws IOException {
         this.id = id;
         String yaml = "peer: {port: " + port + ", " + settings + "}";
+        var config = ConfigLoader.parse("test", yaml);
         network =
                 NettyPeerNetwork.bind(
-                        ConfigLoader.parse("test", yaml).peer(),
+                        new NodePorts(config),
+                        config.peer(),
                         new ClusterSecret(secret),
                         buffers,
                         pool -> pool,

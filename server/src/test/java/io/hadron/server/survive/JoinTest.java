@@ -12,6 +12,8 @@ import io.hadron.core.model.NodeVersions;
 import io.hadron.server.cluster.JoinClient;
 import io.hadron.server.cluster.JoinException;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.peer.ClusterSecret;
 import io.hadron.server.peer.PeerVersions;
 import java.io.IOException;
@@ -198,7 +200,11 @@ class JoinTest {
     }
 
     private static JoinClient asking(String secret) {
-        return new JoinClient(new ClusterSecret(secret), List.of(), Duration.ofSeconds(20));
+        return new JoinClient(
+                new NodePorts(ServerConfig.defaults()),
+                new ClusterSecret(secret),
+                List.of(),
+                Duration.ofSeconds(20));
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -212,6 +218,7 @@ class JoinTest {
     private static JoinClient.Joined join(NodeProcess member, NodeVersions versions)
             throws Exception {
         return new JoinClient(
+                        new NodePorts(ServerConfig.defaults()),
                         new ClusterSecret(ClusterProcesses.SECRET),
                         List.of(new HostPort("127.0.0.1", member.port())),
                         Duration.ofSeconds(20))

@@ -16,6 +16,8 @@ import io.hadron.core.model.NodeVersions;
 import io.hadron.server.cluster.JoinClient;
 import io.hadron.server.cluster.JoinException;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.config.ServerConfig;
+import io.hadron.server.network.NodePorts;
 import io.hadron.server.peer.ClusterSecret;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,6 +131,7 @@ class UpgradeTest {
     /** Registers a node that never starts. */
     private static int join(ClusterProcesses cluster, int knows) throws Exception {
         return new JoinClient(
+                        new NodePorts(ServerConfig.defaults()),
                         new ClusterSecret(ClusterProcesses.SECRET),
                         List.of(new HostPort("127.0.0.1", cluster.node(1).port())),
                         Duration.ofSeconds(60))

@@ -1,0 +1,161 @@
+package io.hadron.server.network;
+
+import io.hadron.raft.ControllerConfig.Listen;
+import io.hadron.server.config.HostPort;
+import io.hadron.server.config.ServerConfig;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Opens the ports of this node, and dials the ports of other nodes. No other class of the server
+ * makes a socket, so a layer below the protocols, such as TLS, belongs here. A node has one
+ * instance. Any thread.
+ *
+ * <p>If a port cannot be bound, the exception names its setting, and its event loops are shut down.
+ */
+public final class NodePorts {
+    private static final int CLIENT_BACKLOG = 1024;
+    private static final int NODE_BACKLOG = 128;
+    private static final int BROKER_CONNECT_MS = 3_000;
+
+    private final ServerConfig config;
+
+    public NodePorts(ServerConfig config) {
+        this.config = config;
+    }
+
+    /** Opens the port for clients. */
+    Channel openBroker(SocketSetup setup, ChannelHandler connections) throws IOException {
+        ServerBootstrap port =
+                server(setup, connections).option(ChannelOption.SO_BACKLOG, CLIENT_BACKLOG);
+        InetSocketAddress address = brokerAddress();
+        return bind(port, address, address.getHostString(), "listen.port");
+    }
+
+    /** Opens the broker port with blocking sockets, for the time before the node can serve. */
+    public ServerSocket openBrokerEarly() throws IOException {
+        ServerSocket port = new ServerSocket();
+        try {
+            port.setReuseAddress(true);
+            port.bind(brokerAddress(), NODE_BACKLOG);
+            return port;
+        } catch (IOException e) {
+            port.close();
+            throw cannotListen(
+                    HostPort.inAddress(config.listen().host()),
+                    config.listen().port(),
+                    "listen.port",
+                    e);
+        }
+    }
+
+    /** Opens the port for other nodes. It accepts connections once its auto-read is switched on. */
+    public Channel openPeer(SocketSetup setup, ChannelHandler connections) throws IOException {
+        ServerBootstrap port =
+                server(setup, connections)
+                        .option(ChannelOption.SO_BACKLOG, NODE_BACKLOG)
+                        .option(ChannelOption.AUTO_READ, false);
+        String host = config.peer().host();
+        return bind(port, new InetSocketAddress(host, config.peer().port()), host, "peer.port");
+    }
+
+    /** Opens the HTTP port. */
+    public Channel openAdmin(SocketSetup setup, ChannelHandler connections) throws IOException {
+        ServerBootstrap port = server(setup, connections);
+        String host = config.admin().host();
+        return bind(port, new InetSocketAddress(host, config.admin().port()), host, "admin.port");
+    }
+
+    /**
+     * Describes the cluster controller's port. Ratis opens and dials it with its own copy of Netty.
+     */
+    public Listen controller() {
+        var own = config.controller();
+        String advertised =
+                own.advertised().isEmpty() || own.port() == 0
+                        ? ""
+                        : own.addressForPeers(own.port()).toString();
+        return new Listen(own.host(), own.port(), advertised);
+    }
+
+    /** Connects to the peer port of another node, within {@code peer.timeout}. Does not block. */
+    public ChannelFuture dialPeer(
+            InetSocketAddress address, SocketSetup setup, ChannelHandler connection) {
+        int timeoutMs = (int) config.peer().timeout().toMillis();
+        Bootstrap dialer =
+                new Bootstrap()
+                        .group(setup.loops())
+                        .channel(setup.transport().channel())
+                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)
+                        .handler(connection);
+        setup.eachOption(dialer::option);
+        return dialer.connect(address);
+    }
+
+    /** Connects to the broker port of another node, at the first address that accepts. Blocks. */
+    public Socket dialBroker(HostPort target) throws IOException {
+        IOException failure = null;
+        for (InetAddress address : InetAddress.getAllByName(target.host())) {
+            Socket socket = new Socket();
+            try {
+                socket.connect(new InetSocketAddress(address, target.port()), BROKER_CONNECT_MS);
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                failure = failure == null ? e : failure;
+            }
+        }
+        throw failure == null ? new UnknownHostException(target.host()) : failure;
+    }
+
+    private InetSocketAddress brokerAddress() {
+        return new InetSocketAddress(config.listen().host(), config.listen().port());
+    }
+
+    private static ServerBootstrap server(SocketSetup setup, ChannelHandler connections) {
+        ServerBootstrap port =
+                new ServerBootstrap()
+                        .group(setup.loops())
+                        .channel(setup.transport().serverChannel())
+                        .option(ChannelOption.SO_REUSEADDR, true)
+                        .childHandler(connections);
+        setup.eachOption(port::childOption);
+        return port;
+    }
+
+    private static Channel bind(
+            ServerBootstrap port, InetSocketAddress address, String shownHost, String setting)
+            throws IOException {
+        ChannelFuture bound = port.bind(address).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            port.config().group().shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
+            throw cannotListen(shownHost, address.getPort(), setting, bound.cause());
+        }
+        return bound.channel();
+    }
+
+    private static IOException cannotListen(
+            String host, int port, String setting, Throwable cause) {
+        return new IOException(
+                "cannot listen on "
+                        + host
+                        + ":"
+                        + port
+                        + " ("
+                        + setting
+                        + "): "
+                        + cause.getMessage(),
+                cause);
+    }
+}
