@@ -6,6 +6,10 @@ import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
 import io.hadron.core.cluster.placement.Rebalancer;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeInfo;
+import io.hadron.proto.wire.BacklogRequest;
+import io.hadron.proto.wire.BacklogResponse;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +48,15 @@ public interface ClusterSight {
      */
     default Map<NodeId, LogEnd> ends(ControlGroup group) {
         return Map.of();
+    }
+
+    /**
+     * Asks another node for the unfinished work on the partitions that it leads. Blocks.
+     *
+     * @throws IOException if the node does not answer, or is too old for the question
+     */
+    default BacklogResponse backlog(NodeInfo node, BacklogRequest request) throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
     }
 
     /**

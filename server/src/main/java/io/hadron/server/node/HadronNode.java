@@ -198,7 +198,7 @@ public final class HadronNode implements AutoCloseable {
                         controller::orNull,
                         ControllerMembership.of(
                                 config, version, controller::controller, starting::whereabouts),
-                        groups.member(),
+                        groups.member().sight(ports),
                         groups.topics());
         GatedHandler gate =
                 new GatedHandler(
@@ -245,7 +245,7 @@ public final class HadronNode implements AutoCloseable {
                                 new ClusterSecret(secret),
                                 storage.buffers(),
                                 groups.arrivals()::within,
-                                groups.member()),
+                                groups.member().peerEvents()),
                 "peer.port");
     }
 
@@ -321,7 +321,8 @@ public final class HadronNode implements AutoCloseable {
             NodeIdentity identity, NodeStorage storage, HostedGroups groups, GatedHandler gate) {
         Serving serving =
                 new Serving(
-                        groups.member()::missing, () -> controller.controller().leader() != null);
+                        groups.member().sight(ports)::missing,
+                        () -> controller.controller().leader() != null);
         Troubles troubles =
                 new Troubles(identity.self(), serving, Troubles.Disk.of(storage.store()));
         storage.timer()

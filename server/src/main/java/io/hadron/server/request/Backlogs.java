@@ -16,7 +16,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.ObjectBacklog;
-import io.hadron.server.cluster.BacklogProbe;
+import io.hadron.server.cluster.ClusterSight;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Collects the unfinished work that a plan concerns from the leaders. On virtual threads. */
-record Backlogs(NodeId self, Supplier<MetadataView> metadata, Partitions partitions) {
+record Backlogs(
+        NodeId self, Supplier<MetadataView> metadata, Partitions partitions, ClusterSight cluster) {
     private static final Logger LOG = LoggerFactory.getLogger(Backlogs.class);
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -103,7 +104,7 @@ record Backlogs(NodeId self, Supplier<MetadataView> metadata, Partitions partiti
             if (node.id().equals(self)) {
                 calls.add(start(() -> local(request)));
             } else if (node.isUp()) {
-                calls.add(start(() -> BacklogProbe.ask(node.profile().address(), request)));
+                calls.add(start(() -> cluster.backlog(node, request)));
             }
         }
         long deadline = System.nanoTime() + PATIENCE_NANOS;

@@ -33,6 +33,7 @@ import io.hadron.proto.wire.SeekReport;
 import io.hadron.proto.wire.Start;
 import io.hadron.proto.wire.TrimRequest;
 import io.hadron.proto.wire.TrimResponse;
+import io.hadron.server.cluster.ClusterSight;
 import java.util.Map;
 import java.util.Queue;
 import java.util.SortedMap;
@@ -48,21 +49,24 @@ final class GroupAnswers {
     private final FreshMetadata fresh;
     private final Partitions partitions;
     private final GroupRound.Rounds rounds;
+    private final Backlogs backlogs;
 
     GroupAnswers(
             NodeId self,
             Supplier<MetadataView> metadata,
             FreshMetadata fresh,
-            Partitions partitions) {
+            Partitions partitions,
+            ClusterSight cluster) {
         this.self = self;
         this.fresh = fresh;
         this.metadata = metadata;
         this.partitions = partitions;
         this.rounds = new GroupRound.Rounds(self, metadata, partitions);
+        this.backlogs = new Backlogs(self, metadata, partitions, cluster);
     }
 
     Backlogs backlogs() {
-        return new Backlogs(self, metadata, partitions);
+        return backlogs;
     }
 
     GroupListResponse list(GroupListRequest request) throws RequestFailure, InterruptedException {

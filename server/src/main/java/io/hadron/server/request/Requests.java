@@ -97,7 +97,7 @@ public final class Requests {
         this.topics = new TopicRequests(node.topics(), checks, metadata);
         this.cluster = new ClusterAnswers(metadata, fresh, config.limits().recordBytes());
         this.watches = new MetadataWatches(cluster, virtualThreads);
-        this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions);
+        this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions, node.cluster());
         this.schema =
                 new SchemaAnswers(
                         metadata,

@@ -1,0 +1,22 @@
+package io.hadron.server.cluster;
+
+import io.hadron.raft.ClusterController;
+import io.hadron.server.peer.PeerNetwork;
+
+/**
+ * The parts of a {@link ClusterMember} that need the peer network and the cluster controller. A
+ * node has none before it is registered, after its handover, and without a cluster secret.
+ */
+record MemberParts(
+        PeerNetwork network,
+        ClusterController controller,
+        Failover failover,
+        LogSurvey survey,
+        SyncSurvey sync,
+        StoppedGroups stopped,
+        ReplicaSizes sizes,
+        ClusterDuties duties) {
+    FailureWatch watch() {
+        return failover.watch();
+    }
+}

@@ -1,0 +1,128 @@
+package io.hadron.server.cluster;
+
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
+import io.hadron.core.cluster.placement.Rebalancer;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeInfo;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.BacklogRequest;
+import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.server.config.HostPort;
+import io.hadron.server.network.NodePorts;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers questions about the cluster. Without {@link MemberParts} it knows only this node. Any
+ * thread.
+ */
+final class MemberSight implements ClusterSight {
+    private static final long ENDS_MS = 2_000;
+
+    private final NodeId self;
+    private final GroupTraffic groups;
+    private final NodeClock clock;
+    private final IsolationWatch isolation;
+    private final NodePorts ports;
+    private final Supplier<@Nullable MemberParts> parts;
+
+    MemberSight(
+            NodeId self,
+            GroupTraffic groups,
+            NodeClock clock,
+            IsolationWatch isolation,
+            NodePorts ports,
+            Supplier<@Nullable MemberParts> parts) {
+        this.self = self;
+        this.groups = groups;
+        this.clock = clock;
+        this.isolation = isolation;
+        this.ports = ports;
+        this.parts = parts;
+    }
+
+    @Override
+    public List<NodeId> missing() {
+        MemberParts known = parts.get();
+        return known == null ? List.of() : known.watch().missing();
+    }
+
+    @Override
+    public long latestTimeMs() {
+        return clock.latestMs();
+    }
+
+    @Override
+    public Map<NodeId, Set<Long>> stopped() {
+        MemberParts known = parts.get();
+        return known == null ? Map.of(self, groups.stopped()) : known.stopped().all();
+    }
+
+    @Override
+    public boolean isFull(NodeId node) {
+        MemberParts known = parts.get();
+        return node.equals(self)
+                ? groups.isDiskFull()
+                : known != null && known.stopped().isFull(node);
+    }
+
+    @Override
+    public Map<Long, Long> stateBytes() {
+        MemberParts known = parts.get();
+        return known == null ? groups.stateBytes() : known.sizes().all();
+    }
+
+    @Override
+    public List<MetadataCommand> plan(MetadataView view, Rebalancer.Limits limits)
+            throws InterruptedException {
+        MemberParts known = parts.get();
+        return known == null ? Rebalancer.plan(view, limits) : known.sync().plan(view, limits);
+    }
+
+    @Override
+    public Map<NodeId, LogEnd> ends(ControlGroup group) {
+        MemberParts known = parts.get();
+        Map<NodeId, LogEnd> ends = new TreeMap<>();
+        if (known != null) {
+            Map<NodeId, List<ControlGroupId>> wanted = new TreeMap<>();
+            group.holders().stream()
+                    .filter(node -> node.equals(self) || known.network().isUp(node))
+                    .forEach(node -> wanted.put(node, List.of(group.id())));
+            known.survey()
+                    .ask(wanted, ENDS_MS)
+                    .logs()
+                    .forEach((node, logs) -> {
+                        LogEnd end = logs.get(group.id());
+                        if (end != null) {
+                            ends.put(node, end);
+                        }
+                    });
+        }
+        return ends;
+    }
+
+    @Override
+    public void whenAlone(Runnable action) {
+        isolation.whenAlone(action);
+    }
+
+    @Override
+    public BacklogResponse backlog(NodeInfo node, BacklogRequest request) throws IOException {
+        String address = node.profile().address();
+        HostPort target = HostPort.parse("the address of a node", address);
+        try {
+            return WireCall.call(ports, target, Method.BACKLOG, request, BacklogResponse.parser());
+        } catch (WireCall.FailedException e) {
+            throw new IOException(address + ": " + e.getMessage(), e);
+        }
+    }
+}
