@@ -30,6 +30,7 @@
     <module>integrations/testkit</module>
     <module>operations</module>
     <module>cli</module>
+    <module>tests/history</module>
     <module>tests/simulation</module>
     <module>bench</module>
     <module>tests/harness</module>
@@ -173,6 +174,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-bench</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-history</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

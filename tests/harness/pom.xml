@@ -58,6 +58,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-history</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -39,6 +39,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-history</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -59,6 +63,11 @@
                 <artifactItem>
                   <groupId>${project.groupId}</groupId>
                   <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>hadron-history</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
               </artifactItems>

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.core.partition.AckLevel;
-import io.hadron.simulation.history.History;
-import io.hadron.simulation.history.HistoryChecker;
-import io.hadron.simulation.history.Observation;
+import io.hadron.history.History;
+import io.hadron.history.HistoryChecker;
+import io.hadron.history.Observation;
 import io.hadron.storage.memory.MemoryDisk;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.history.History;
+import io.hadron.history.Observation;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
-import io.hadron.simulation.history.History;
-import io.hadron.simulation.history.Observation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

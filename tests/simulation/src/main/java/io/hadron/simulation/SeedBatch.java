@@ -1,6 +1,6 @@
 package io.hadron.simulation;
 
-import io.hadron.simulation.history.Observation;
+import io.hadron.history.Observation;
 import io.hadron.simulation.world.CrashPoint;
 import java.time.Duration;
 import java.util.ArrayList;

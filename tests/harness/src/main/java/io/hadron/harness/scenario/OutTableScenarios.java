@@ -8,7 +8,7 @@ import io.hadron.harness.proxy.Way;
 import io.hadron.harness.proxy.WayFault;
 import io.hadron.harness.workload.OutTableLoad;
 import io.hadron.harness.workload.WorkloadSpec;
-import io.hadron.simulation.history.Observation;
+import io.hadron.history.Observation;
 import java.time.Duration;
 import java.util.List;
 

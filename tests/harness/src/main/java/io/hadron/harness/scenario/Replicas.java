@@ -6,7 +6,7 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.disk.StoreSurvey;
-import io.hadron.simulation.history.History;
+import io.hadron.history.History;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

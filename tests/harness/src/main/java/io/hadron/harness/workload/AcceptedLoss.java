@@ -1,11 +1,11 @@
 package io.hadron.harness.workload;
 
-import io.hadron.simulation.history.History;
-import io.hadron.simulation.history.Observation;
-import io.hadron.simulation.history.Observation.FinalPartition;
-import io.hadron.simulation.history.Observation.Produced;
-import io.hadron.simulation.history.Observation.Read;
-import io.hadron.simulation.history.Outcome;
+import io.hadron.history.History;
+import io.hadron.history.Observation;
+import io.hadron.history.Observation.FinalPartition;
+import io.hadron.history.Observation.Produced;
+import io.hadron.history.Observation.Read;
+import io.hadron.history.Outcome;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.hadron.harness.workload;
 
-import io.hadron.simulation.history.History;
-import io.hadron.simulation.history.Observation;
-import io.hadron.simulation.history.Outcome;
+import io.hadron.history.History;
+import io.hadron.history.Observation;
+import io.hadron.history.Outcome;
 import java.util.HashSet;
 import java.util.Set;
 

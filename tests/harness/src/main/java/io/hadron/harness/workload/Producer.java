@@ -5,7 +5,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
-import io.hadron.simulation.history.Observation;
+import io.hadron.history.Observation;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;

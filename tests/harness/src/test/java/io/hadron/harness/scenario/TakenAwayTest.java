@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.workload.WorkloadSpec;
-import io.hadron.simulation.history.Rule;
+import io.hadron.history.Rule;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package io.hadron.harness.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.simulation.history.History;
-import io.hadron.simulation.history.HistoryChecker;
-import io.hadron.simulation.history.Observation;
-import io.hadron.simulation.history.Outcome;
-import io.hadron.simulation.history.Rule;
-import io.hadron.simulation.history.Span;
-import io.hadron.simulation.history.Violation;
+import io.hadron.history.History;
+import io.hadron.history.HistoryChecker;
+import io.hadron.history.Observation;
+import io.hadron.history.Outcome;
+import io.hadron.history.Rule;
+import io.hadron.history.Span;
+import io.hadron.history.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -58,6 +58,7 @@ final class Walls {
                     Map.ofEntries(
                             Map.entry("proto", List.of()),
                             Map.entry("core", List.of()),
+                            Map.entry("history", List.of()),
                             Map.entry("ddl", List.of("core")),
                             Map.entry("storage", List.of("core")),
                             Map.entry("raft", List.of("core", "proto", "storage")),
@@ -84,12 +85,19 @@ final class Walls {
                                             "proto")),
                             Map.entry("operations", List.of("client", "core", "ddl", "proto")),
                             Map.entry("outbox", List.of("client", "core", "ddl", "proto")),
-                            Map.entry("simulation", List.of("control", "core", "proto", "storage")),
+                            Map.entry(
+                                    "simulation",
+                                    List.of("control", "core", "history", "proto", "storage")),
                             Map.entry("bench", List.of("client", "core", "proto", "storage")),
                             // Nodes are processes to it: it never calls the server.
                             Map.entry(
                                     "harness",
-                                    List.of("client", "proto", "simulation", "storage"))));
+                                    List.of(
+                                            "client",
+                                            "history",
+                                            "proto",
+                                            "simulation",
+                                            "storage"))));
 
     /** Modules whose root package holds only the interface to the packages below it. */
     private static final List<String> PORTS = List.of("raft", "storage");

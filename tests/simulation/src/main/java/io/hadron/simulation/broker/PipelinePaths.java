@@ -5,9 +5,9 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.core.pipeline.PipelineEntry;
 import io.hadron.core.pipeline.PipelineRecords;
+import io.hadron.history.History;
+import io.hadron.history.Observation;
 import io.hadron.proto.batch.BatchReader;
-import io.hadron.simulation.history.History;
-import io.hadron.simulation.history.Observation;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,12 +1,12 @@
 package io.hadron.simulation.client;
 
 import com.google.protobuf.MessageLite;
+import io.hadron.history.Observation.Written;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.ReadOpened;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.broker.SimRow;
-import io.hadron.simulation.history.Observation.Written;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;

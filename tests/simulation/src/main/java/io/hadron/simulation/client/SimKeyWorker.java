@@ -1,9 +1,9 @@
 package io.hadron.simulation.client;
 
+import io.hadron.history.Observation;
 import io.hadron.proto.wire.Verdict;
 import io.hadron.simulation.broker.SimRow;
 import io.hadron.simulation.controller.TableSetup;
-import io.hadron.simulation.history.Observation;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 

@@ -1,6 +1,10 @@
 package io.hadron.simulation.client;
 
 import com.google.protobuf.MessageLite;
+import io.hadron.history.Observation.Resolved;
+import io.hadron.history.Observation.Transacted;
+import io.hadron.history.Observation.Written;
+import io.hadron.history.Outcome;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.Failure;
@@ -8,16 +12,12 @@ import io.hadron.proto.wire.TxAck;
 import io.hadron.proto.wire.TxBatch;
 import io.hadron.proto.wire.TxInfo;
 import io.hadron.proto.wire.TxLease;
-import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.TxRequest.Then;
+import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.TxResponse;
 import io.hadron.proto.wire.Verdict;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.controller.TransactionSetup;
-import io.hadron.simulation.history.Observation.Resolved;
-import io.hadron.simulation.history.Observation.Transacted;
-import io.hadron.simulation.history.Observation.Written;
-import io.hadron.simulation.history.Outcome;
 import io.hadron.simulation.sabotage.GroupIds;
 import io.hadron.simulation.world.Dice;
 import java.util.ArrayList;

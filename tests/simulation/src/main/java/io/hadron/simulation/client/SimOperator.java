@@ -5,10 +5,10 @@ import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ObjectId;
+import io.hadron.history.Observation.Sought;
+import io.hadron.history.Span;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.MemberLink;
-import io.hadron.simulation.history.Observation.Sought;
-import io.hadron.simulation.history.Span;
 import java.util.function.Function;
 
 /** An operator who pauses and resumes a consumer group and, in some runs, seeks it. */

@@ -1,17 +1,17 @@
 package io.hadron.simulation.client;
 
 import io.hadron.core.pipeline.Phase;
+import io.hadron.history.Observation.InstanceOrdered;
+import io.hadron.history.Observation.OrderKind;
+import io.hadron.history.Observation.Step;
+import io.hadron.history.Outcome;
+import io.hadron.history.Span;
 import io.hadron.proto.wire.InstanceRow;
 import io.hadron.proto.wire.InstancesRequest;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.simulation.broker.PipelineLink;
-import io.hadron.simulation.history.Observation.InstanceOrdered;
-import io.hadron.simulation.history.Observation.OrderKind;
-import io.hadron.simulation.history.Observation.Step;
-import io.hadron.simulation.history.Outcome;
-import io.hadron.simulation.history.Span;
 import io.hadron.simulation.world.Dice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,14 +2,14 @@ package io.hadron.simulation.client;
 
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
+import io.hadron.history.Observation.Produced;
+import io.hadron.history.Observation.Sender;
+import io.hadron.history.Outcome;
+import io.hadron.history.Span;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.simulation.broker.MemberLink;
 import io.hadron.simulation.broker.StreamDoor;
 import io.hadron.simulation.broker.StreamDoor.Answer;
-import io.hadron.simulation.history.Observation.Produced;
-import io.hadron.simulation.history.Observation.Sender;
-import io.hadron.simulation.history.Outcome;
-import io.hadron.simulation.history.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,9 +1,9 @@
 package io.hadron.simulation.client;
 
+import io.hadron.history.Observation.Read;
 import io.hadron.simulation.broker.MemberLink;
 import io.hadron.simulation.broker.SimRecords;
 import io.hadron.simulation.broker.StreamDoor;
-import io.hadron.simulation.history.Observation.Read;
 
 /** Reads the stream from start to end, and starts again now and then. */
 public final class SimReader {

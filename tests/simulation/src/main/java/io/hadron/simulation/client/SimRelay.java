@@ -1,6 +1,7 @@
 package io.hadron.simulation.client;
 
 import com.google.protobuf.MessageLite;
+import io.hadron.history.Observation;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.IdVerdict;
@@ -11,7 +12,6 @@ import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.TxResponse;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.SimRow;
-import io.hadron.simulation.history.Observation;
 import io.hadron.simulation.world.Dice;
 import java.util.ArrayList;
 import java.util.HashSet;

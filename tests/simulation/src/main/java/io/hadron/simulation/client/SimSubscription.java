@@ -2,13 +2,13 @@ package io.hadron.simulation.client;
 
 import com.google.protobuf.MessageLite;
 import io.hadron.core.model.ObjectId;
+import io.hadron.history.Observation;
 import io.hadron.proto.wire.DeliveredRange;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Settlement;
 import io.hadron.proto.wire.Verdict;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.SimRecords;
-import io.hadron.simulation.history.Observation;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

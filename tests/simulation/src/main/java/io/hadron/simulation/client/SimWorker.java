@@ -1,6 +1,11 @@
 package io.hadron.simulation.client;
 
 import com.google.protobuf.MessageLite;
+import io.hadron.history.Observation.StageAnswered;
+import io.hadron.history.Observation.StageCompleted;
+import io.hadron.history.Observation.StageDelayed;
+import io.hadron.history.Observation.StageTask;
+import io.hadron.history.Observation.Step;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.proto.wire.TaskHead;
 import io.hadron.proto.wire.TaskOutput;
@@ -12,11 +17,6 @@ import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.proto.wire.TaskShape;
 import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.broker.SimRecords;
-import io.hadron.simulation.history.Observation.StageAnswered;
-import io.hadron.simulation.history.Observation.StageCompleted;
-import io.hadron.simulation.history.Observation.StageDelayed;
-import io.hadron.simulation.history.Observation.StageTask;
-import io.hadron.simulation.history.Observation.Step;
 import io.hadron.simulation.world.Dice;
 import java.nio.ByteBuffer;
 import java.util.Iterator;

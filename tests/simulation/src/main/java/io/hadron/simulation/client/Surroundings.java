@@ -1,11 +1,11 @@
 package io.hadron.simulation.client;
 
 import io.hadron.core.model.NodeId;
+import io.hadron.history.History;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.ChannelLink;
 import io.hadron.simulation.broker.Directory;
 import io.hadron.simulation.broker.PipelineLink;
-import io.hadron.simulation.history.History;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Network;
 import io.hadron.simulation.world.Scheduler;

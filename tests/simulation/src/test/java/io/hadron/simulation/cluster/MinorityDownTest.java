@@ -3,10 +3,10 @@ package io.hadron.simulation.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.NodeId;
+import io.hadron.history.History;
 import io.hadron.simulation.client.SimProducer;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.controller.Load;
-import io.hadron.simulation.history.History;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.FaultKind;

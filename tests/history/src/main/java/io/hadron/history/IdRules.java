@@ -1,10 +1,10 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
-import io.hadron.simulation.history.Observation.FinalIds;
-import io.hadron.simulation.history.Observation.IdConfirmed;
-import io.hadron.simulation.history.Observation.IdTooOld;
-import io.hadron.simulation.history.Observation.Identified;
-import io.hadron.simulation.history.Observation.Indexed;
+import io.hadron.history.Observation.FinalIds;
+import io.hadron.history.Observation.IdConfirmed;
+import io.hadron.history.Observation.IdTooOld;
+import io.hadron.history.Observation.Identified;
+import io.hadron.history.Observation.Indexed;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

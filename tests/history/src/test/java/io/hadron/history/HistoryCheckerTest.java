@@ -1,20 +1,20 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.simulation.history.Observation.DeadLetter;
-import io.hadron.simulation.history.Observation.Delivered;
-import io.hadron.simulation.history.Observation.FinalGroup;
-import io.hadron.simulation.history.Observation.FinalPartition;
-import io.hadron.simulation.history.Observation.FinalRecord;
-import io.hadron.simulation.history.Observation.MemberLost;
-import io.hadron.simulation.history.Observation.Message;
-import io.hadron.simulation.history.Observation.Produced;
-import io.hadron.simulation.history.Observation.Read;
-import io.hadron.simulation.history.Observation.Sender;
-import io.hadron.simulation.history.Observation.SettleKind;
-import io.hadron.simulation.history.Observation.Settled;
-import io.hadron.simulation.history.Observation.Token;
+import io.hadron.history.Observation.DeadLetter;
+import io.hadron.history.Observation.Delivered;
+import io.hadron.history.Observation.FinalGroup;
+import io.hadron.history.Observation.FinalPartition;
+import io.hadron.history.Observation.FinalRecord;
+import io.hadron.history.Observation.MemberLost;
+import io.hadron.history.Observation.Message;
+import io.hadron.history.Observation.Produced;
+import io.hadron.history.Observation.Read;
+import io.hadron.history.Observation.Sender;
+import io.hadron.history.Observation.SettleKind;
+import io.hadron.history.Observation.Settled;
+import io.hadron.history.Observation.Token;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,13 +1,13 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.simulation.history.Observation.Message;
-import io.hadron.simulation.history.Observation.Ordered;
-import io.hadron.simulation.history.Observation.SettleKind;
-import io.hadron.simulation.history.Observation.Settled;
-import io.hadron.simulation.history.Observation.Sought;
-import io.hadron.simulation.history.Observation.Token;
+import io.hadron.history.Observation.Message;
+import io.hadron.history.Observation.Ordered;
+import io.hadron.history.Observation.SettleKind;
+import io.hadron.history.Observation.Settled;
+import io.hadron.history.Observation.Sought;
+import io.hadron.history.Observation.Token;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

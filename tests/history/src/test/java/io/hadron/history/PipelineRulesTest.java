@@ -1,19 +1,19 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.simulation.history.Observation.FinalPipeline;
-import io.hadron.simulation.history.Observation.InstanceOrdered;
-import io.hadron.simulation.history.Observation.OrderKind;
-import io.hadron.simulation.history.Observation.PipelineEvent;
-import io.hadron.simulation.history.Observation.Revised;
-import io.hadron.simulation.history.Observation.StageAnswered;
-import io.hadron.simulation.history.Observation.StageCompleted;
-import io.hadron.simulation.history.Observation.StageDelayed;
-import io.hadron.simulation.history.Observation.StageOutput;
-import io.hadron.simulation.history.Observation.StagePlan;
-import io.hadron.simulation.history.Observation.StageTask;
-import io.hadron.simulation.history.Observation.Step;
+import io.hadron.history.Observation.FinalPipeline;
+import io.hadron.history.Observation.InstanceOrdered;
+import io.hadron.history.Observation.OrderKind;
+import io.hadron.history.Observation.PipelineEvent;
+import io.hadron.history.Observation.Revised;
+import io.hadron.history.Observation.StageAnswered;
+import io.hadron.history.Observation.StageCompleted;
+import io.hadron.history.Observation.StageDelayed;
+import io.hadron.history.Observation.StageOutput;
+import io.hadron.history.Observation.StagePlan;
+import io.hadron.history.Observation.StageTask;
+import io.hadron.history.Observation.Step;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
-import io.hadron.simulation.history.Observation.FinalPartition;
-import io.hadron.simulation.history.Observation.FinalRecord;
-import io.hadron.simulation.history.Observation.Produced;
-import io.hadron.simulation.history.Observation.Read;
+import io.hadron.history.Observation.FinalPartition;
+import io.hadron.history.Observation.FinalRecord;
+import io.hadron.history.Observation.Produced;
+import io.hadron.history.Observation.Read;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 /**
  * How far the observations of clients may differ from the decisions of the brokers, in units of the

@@ -1,4 +1,4 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 /** The promises that a history can break. */
 public enum Rule {

@@ -1,15 +1,15 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.simulation.history.Observation.FinalIds;
-import io.hadron.simulation.history.Observation.IdConfirmed;
-import io.hadron.simulation.history.Observation.IdTooOld;
-import io.hadron.simulation.history.Observation.Identified;
-import io.hadron.simulation.history.Observation.Indexed;
-import io.hadron.simulation.history.Observation.KeyAcked;
-import io.hadron.simulation.history.Observation.KeyDelivered;
-import io.hadron.simulation.history.Observation.KeyRecovers;
+import io.hadron.history.Observation.FinalIds;
+import io.hadron.history.Observation.IdConfirmed;
+import io.hadron.history.Observation.IdTooOld;
+import io.hadron.history.Observation.Identified;
+import io.hadron.history.Observation.Indexed;
+import io.hadron.history.Observation.KeyAcked;
+import io.hadron.history.Observation.KeyDelivered;
+import io.hadron.history.Observation.KeyRecovers;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

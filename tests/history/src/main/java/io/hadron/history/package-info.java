@@ -3,6 +3,6 @@
  * promises. Used for simulated and for real processes.
  */
 @NullMarked
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import org.jspecify.annotations.NullMarked;

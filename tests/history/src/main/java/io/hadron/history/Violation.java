@@ -1,4 +1,4 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 /** A broken promise, with a description. */
 public record Violation(Rule rule, String text) {

@@ -1,4 +1,4 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 /**
  * The time from the start of an operation until its client knew the outcome. All spans of a history

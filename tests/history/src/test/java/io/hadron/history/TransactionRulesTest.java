@@ -1,15 +1,15 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.simulation.history.Observation.FinalTransactions;
-import io.hadron.simulation.history.Observation.Overtaken;
-import io.hadron.simulation.history.Observation.Resolved;
-import io.hadron.simulation.history.Observation.Shown;
-import io.hadron.simulation.history.Observation.Transacted;
-import io.hadron.simulation.history.Observation.Unfinished;
-import io.hadron.simulation.history.Observation.Watching;
-import io.hadron.simulation.history.Observation.Written;
+import io.hadron.history.Observation.FinalTransactions;
+import io.hadron.history.Observation.Overtaken;
+import io.hadron.history.Observation.Resolved;
+import io.hadron.history.Observation.Shown;
+import io.hadron.history.Observation.Transacted;
+import io.hadron.history.Observation.Unfinished;
+import io.hadron.history.Observation.Watching;
+import io.hadron.history.Observation.Written;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 /** The result of an operation, as its client knows it. */
 public enum Outcome {

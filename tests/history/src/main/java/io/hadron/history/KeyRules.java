@@ -1,9 +1,9 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
-import io.hadron.simulation.history.Observation.FinalIds;
-import io.hadron.simulation.history.Observation.KeyAcked;
-import io.hadron.simulation.history.Observation.KeyDelivered;
-import io.hadron.simulation.history.Observation.KeyRecovers;
+import io.hadron.history.Observation.FinalIds;
+import io.hadron.history.Observation.KeyAcked;
+import io.hadron.history.Observation.KeyDelivered;
+import io.hadron.history.Observation.KeyRecovers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

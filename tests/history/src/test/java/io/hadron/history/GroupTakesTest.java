@@ -1,15 +1,15 @@
-package io.hadron.simulation.history;
+package io.hadron.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.simulation.history.Observation.Begun;
-import io.hadron.simulation.history.Observation.DeadLetter;
-import io.hadron.simulation.history.Observation.Delivered;
-import io.hadron.simulation.history.Observation.FinalGroup;
-import io.hadron.simulation.history.Observation.Message;
-import io.hadron.simulation.history.Observation.Reporting;
-import io.hadron.simulation.history.Observation.Taken;
-import io.hadron.simulation.history.Observation.Token;
+import io.hadron.history.Observation.Begun;
+import io.hadron.history.Observation.DeadLetter;
+import io.hadron.history.Observation.Delivered;
+import io.hadron.history.Observation.FinalGroup;
+import io.hadron.history.Observation.Message;
+import io.hadron.history.Observation.Reporting;
+import io.hadron.history.Observation.Taken;
+import io.hadron.history.Observation.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
