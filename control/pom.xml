@@ -34,5 +34,15 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-ddl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-history</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

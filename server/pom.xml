@@ -117,11 +117,6 @@
       <artifactId>hadron-client-java</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.hadron</groupId>
-      <artifactId>hadron-simulation</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.hadron.control.consumer.FakeSession;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Session;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
@@ -25,6 +24,7 @@ import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.PartitionInfo;
 import io.hadron.proto.wire.WatchRequest;
 import io.hadron.server.node.StartedNodes;
+import io.hadron.server.session.RecordingSession;
 import io.hadron.server.session.Request;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,11 +45,11 @@ class MetadataWatchesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void aWatcherLearnsOfAChangeWhileAnotherOneBegins(int reads) throws Exception {
-        FakeSession first = new FakeSession();
+        RecordingSession first = new RecordingSession();
         watches.watch(new Watch(first), new Channels());
 
         readsUntilChange = reads;
-        watches.watch(new Watch(new FakeSession()), new Channels());
+        watches.watch(new Watch(new RecordingSession()), new Channels());
         readsUntilChange = 0;
         watches.changed();
 
@@ -59,7 +59,7 @@ class MetadataWatchesTest {
     /** No watch exists yet when the change is announced, so the announcement is ignored. */
     @Test
     void theFirstWatcherLearnsOfAChangeWhileItBegins() throws Exception {
-        FakeSession first = new FakeSession();
+        RecordingSession first = new RecordingSession();
         readsUntilChange = 2;
 
         watches.watch(new Watch(first), new Channels());
@@ -67,7 +67,7 @@ class MetadataWatchesTest {
         assertThat(pushedPartitions(first)).containsExactly(1);
     }
 
-    private static List<Integer> pushedPartitions(FakeSession session) {
+    private static List<Integer> pushedPartitions(RecordingSession session) {
         return session.pushes.stream()
                 .flatMap(push ->
                         ((MetadataResponse) push).getStreams(0).getPartitionsList().stream())

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
+import io.hadron.storage.memory.MemoryStores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

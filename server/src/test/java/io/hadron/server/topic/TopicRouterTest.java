@@ -2,13 +2,13 @@ package io.hadron.server.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.control.consumer.FakeSession;
 import io.hadron.control.session.ClientChannel;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.wire.TopicOpenRequest;
+import io.hadron.server.session.RecordingSession;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -36,7 +36,7 @@ class TopicRouterTest {
         }
     }
 
-    private static Subscriber join(TopicRouter router, FakeSession session) {
+    private static Subscriber join(TopicRouter router, RecordingSession session) {
         return router.subscribe(
                 new ClientChannel(session, 1, () -> {}),
                 TopicOpenRequest.newBuilder().setPattern("mails").setQueue("senders").build());
@@ -48,9 +48,9 @@ class TopicRouterTest {
         TopicRouter second = routers.getLast();
         first.peerChanged(new NodeId(2), true);
         second.peerChanged(new NodeId(1), true);
-        Subscriber leaving = join(second, new FakeSession());
+        Subscriber leaving = join(second, new RecordingSession());
         deliver();
-        FakeSession next = new FakeSession();
+        RecordingSession next = new RecordingSession();
         first.publish(
                 List.of(
                         new Published(
@@ -68,10 +68,10 @@ class TopicRouterTest {
     @Test
     void aRequestFailsAtOnceWhenItsResponderIsLost() {
         TopicRouter router = routers.getFirst();
-        FakeSession asker = new FakeSession();
+        RecordingSession asker = new RecordingSession();
         Subscriber responder =
                 router.subscribe(
-                        new ClientChannel(new FakeSession(), 1, () -> {}),
+                        new ClientChannel(new RecordingSession(), 1, () -> {}),
                         TopicOpenRequest.newBuilder()
                                 .setPattern("price")
                                 .setResponds(true)

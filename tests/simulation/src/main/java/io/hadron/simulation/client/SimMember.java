@@ -1,16 +1,16 @@
 package io.hadron.simulation.client;
 
 import io.hadron.core.consumer.DeliveryToken;
+import io.hadron.history.Observation;
 import io.hadron.history.Observation.SettleKind;
 import io.hadron.history.Observation.Settled;
-import io.hadron.history.Observation;
 import io.hadron.history.Outcome;
 import io.hadron.history.Span;
 import io.hadron.proto.wire.Verdict;
 import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.broker.MemberLink;
 import io.hadron.simulation.broker.MemberLink.Arrival;
 import io.hadron.simulation.broker.MemberLink.Verified;
-import io.hadron.simulation.broker.MemberLink;
 import io.hadron.simulation.controller.SimGroup;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

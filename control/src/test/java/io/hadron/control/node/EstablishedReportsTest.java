@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("FutureReturnValueIgnored") // timers are never cancelled
 class EstablishedReportsTest {
     private static final NodeId SELF = new NodeId(1);
 

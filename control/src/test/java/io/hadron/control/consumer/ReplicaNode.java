@@ -16,6 +16,7 @@ import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.PartitionPlace;
@@ -30,7 +31,6 @@ import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.StopReason;
-import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StoreObserver;
@@ -64,7 +64,7 @@ final class ReplicaNode {
     /** What lives as long as the process. */
     final class Life {
         final MemoryStore store;
-        final ShardThread shard;
+        final ThreadedShard shard;
         final StreamController partition;
         private final ConsumerServices services;
 
@@ -86,7 +86,7 @@ final class ReplicaNode {
                             fault -> defects.add(fault.cause()),
                             new StoreObserver() {});
             store = (MemoryStore) ((StoreOpening.Opened) opening).store();
-            shard = new ShardThread("node-" + id, store, 16 << 20, defects::add);
+            shard = new ThreadedShard("node-" + id, store, 16 << 20, defects::add);
             shard.start();
             BufferPool buffers = bytes -> new CountedPayload(ByteBuffer.allocate(bytes));
             LogReader reader = new LogReader(store, buffers, shard, TrafficObserver.NONE);
@@ -287,7 +287,7 @@ final class ReplicaNode {
         }
     }
 
-    private static <T> T on(ShardThread shard, Supplier<T> question) {
+    private static <T> T on(ThreadedShard shard, Supplier<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         shard.execute(() -> {
             try {

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.MetadataCommand.ReportCaughtUp;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataCommand.TermChange;
 import io.hadron.core.cluster.controller.SubmitResult;
+import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.ControlGroup;
@@ -15,9 +16,9 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
-import io.hadron.server.node.StartedNodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("FutureReturnValueIgnored") // timers are never cancelled
 class TermRequestsTest {
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
@@ -48,7 +50,13 @@ class TermRequestsTest {
 
     /** Three nodes are up, and node 1 leads a partition in term 7. */
     private static MetadataState state() {
-        MetadataState started = StartedNodes.of(ALL);
+        MetadataState started = MetadataState.genesis();
+        for (NodeId node : ALL) {
+            var start =
+                    new MetadataCommand.NodeStarted(
+                            new UUID(1, 1), node, "n:" + node, new UUID(2, node.value()), 1, 1_000);
+            started = MetadataMachine.apply(started, started.version() + 1, start).state();
+        }
         List<StateEntry> entries = new ArrayList<>(started.entries());
         entries.add(
                 new StateEntry.ControlGroupEntry(

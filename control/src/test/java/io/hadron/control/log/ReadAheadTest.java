@@ -6,6 +6,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
@@ -14,10 +15,9 @@ import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.core.replication.StopReason;
 import io.hadron.core.replication.TermIndex;
 import io.hadron.proto.batch.BatchBuilder;
-import io.hadron.server.shard.MemoryStores;
-import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
+import io.hadron.storage.memory.MemoryStores;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ class ReadAheadTest {
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
     private final List<Runnable> reads = new CopyOnWriteArrayList<>();
     private final MemoryStore store = MemoryStores.fresh(new MemoryDisk(), defects::add);
-    private final ShardThread shard = new ShardThread("log", store, 1, defects::add);
+    private final ThreadedShard shard = new ThreadedShard("log", store, 1, defects::add);
     private final BufferPool buffers = bytes -> new HeapPayload(ByteBuffer.allocate(bytes));
     private final LogServices services =
             new LogServices(

@@ -12,6 +12,7 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.PartitionPlace;
@@ -41,7 +42,6 @@ import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.wire.Failure;
-import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StorageLimits;
@@ -81,7 +81,7 @@ final class PartitionBench implements AutoCloseable {
     final BenchClock clock = new BenchClock();
     final AtomicLong deliveredBytes = new AtomicLong();
     final MemoryStore store;
-    final ShardThread shard;
+    final ThreadedShard shard;
     final StreamController partition;
     final ConsumerController consumers;
 
@@ -142,7 +142,7 @@ final class PartitionBench implements AutoCloseable {
                         fault -> defects.add(fault.cause()),
                         new StoreObserver() {});
         store = (MemoryStore) ((StoreOpening.Opened) opening).store();
-        shard = new ShardThread("bench", store, host.tailBytes, defects::add);
+        shard = new ThreadedShard("bench", store, host.tailBytes, defects::add);
         shard.start();
         BufferPool buffers = bytes -> new CountedPayload(ByteBuffer.allocate(bytes));
         LogReader reader = new LogReader(store, buffers, shard, TrafficObserver.NONE);

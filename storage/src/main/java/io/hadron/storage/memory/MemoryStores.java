@@ -1,11 +1,9 @@
-package io.hadron.server.shard;
+package io.hadron.storage.memory;
 
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
-import io.hadron.storage.memory.MemoryDisk;
-import io.hadron.storage.memory.MemoryStore;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -15,7 +13,7 @@ public final class MemoryStores {
     private MemoryStores() {}
 
     /**
-     * @param faults takes what the store can not go on after
+     * @param faults receives the cause when the store fails
      */
     public static MemoryStore fresh(MemoryDisk disk, Consumer<Throwable> faults) {
         StoreOpening opening =

@@ -147,14 +147,15 @@ final class ReplicaHub implements AutoCloseable {
             return;
         }
         long delay = delayMicros == 0 ? 0 : random.nextInt(delayMicros);
-        wire.schedule(
-                () -> {
-                    if (isUp(from, to)) {
-                        node(to).received(from, group, message, new CountedPayload(bytes));
-                    }
-                },
-                delay,
-                TimeUnit.MICROSECONDS);
+        var _ =
+                wire.schedule(
+                        () -> {
+                            if (isUp(from, to)) {
+                                node(to).received(from, group, message, new CountedPayload(bytes));
+                            }
+                        },
+                        delay,
+                        TimeUnit.MICROSECONDS);
     }
 
     @Override

@@ -6,15 +6,12 @@ import io.hadron.control.stream.StreamClock;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AckLevel;
-import io.hadron.server.cluster.NodeClock;
+import io.hadron.core.partition.RetentionTime;
 import io.hadron.storage.memory.MemoryDisk;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Retention by time on a node that is alone, and whose clock is wrong. */
 class RetentionClockTest {
@@ -28,17 +25,31 @@ class RetentionClockTest {
                 all.maxRecordSize());
     }
 
+    private static StreamClock restarted(long stoppedMs, long nowMs) {
+        RetentionTime time = new RetentionTime(stoppedMs, List.of(), 0);
+        time.sees(nowMs, 0);
+        return new StreamClock() {
+            @Override
+            public Instant instant() {
+                return Instant.ofEpochMilli(nowMs);
+            }
+
+            @Override
+            public long keptFrom(long retentionMs) {
+                return time.keptFrom(retentionMs);
+            }
+        };
+    }
+
     @Test
-    void aClockThatStartsDaysAheadDropsNothing(@TempDir Path data)
-            throws IOException, InterruptedException {
+    void aClockThatStartsDaysAheadDropsNothing() throws InterruptedException {
         long now = System.currentTimeMillis();
         long ahead = now + Duration.ofDays(3).toMillis();
-        Files.writeString(data.resolve("clock"), now + "\n");
         try (PartitionBench bench = new PartitionBench(new MemoryDisk(), new FakeDirectory(), 1)) {
             PartitionBench.Fate fate = bench.produce(3, 10, AckLevel.MAJORITY, 0);
             bench.until(() -> fate.acks.get() == 1);
             bench.partition.configure(keptForADay());
-            bench.clock.now = new NodeClock(data, () -> ahead, () -> 0);
+            bench.clock.now = restarted(now, ahead);
             for (int i = 0; i < 5; i++) {
                 bench.on(bench.partition::enforceRetention);
             }

@@ -3,9 +3,9 @@ package io.hadron.control.log;
 import static io.hadron.control.log.RestlessLogs.LOGS_PER_PERIOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.server.shard.MemoryStores;
-import io.hadron.server.shard.ShardThread;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.storage.memory.MemoryDisk;
+import io.hadron.storage.memory.MemoryStores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,8 +19,8 @@ class RestlessLogsTest {
     private final List<Integer> ticks = new ArrayList<>();
     private final CompletableFuture<Integer> ticksBeforeTask = new CompletableFuture<>();
     private final CompletableFuture<List<Integer>> twoRounds = new CompletableFuture<>();
-    private final ShardThread shard =
-            new ShardThread(
+    private final ThreadedShard shard =
+            new ThreadedShard(
                     "ticks",
                     MemoryStores.fresh(new MemoryDisk(), twoRounds::completeExceptionally),
                     1,

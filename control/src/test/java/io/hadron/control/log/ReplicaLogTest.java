@@ -8,6 +8,7 @@ import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
@@ -16,14 +17,12 @@ import io.hadron.core.replication.StopReason;
 import io.hadron.core.replication.TermIndex;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchView;
-import io.hadron.server.reads.Scrub;
-import io.hadron.server.shard.MemoryStores;
-import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
+import io.hadron.storage.memory.MemoryStores;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,14 +39,13 @@ class ReplicaLogTest {
     private static final NodeId LEADER = new NodeId(2);
     private static final ReplicaSet BOTH = ReplicaSet.of(SELF, LEADER);
     private static final long GROUP = 5;
-    private static final int FLIPPED_BIT = 500;
 
     private final List<Throwable> defects = new CopyOnWriteArrayList<>();
     private final AtomicBoolean room = new AtomicBoolean(true);
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
     private final MemoryDisk disk = new MemoryDisk();
     private final MemoryStore store = MemoryStores.fresh(disk, defects::add);
-    private final ShardThread shard = new ShardThread("log", store, 1, defects::add);
+    private final ThreadedShard shard = new ThreadedShard("log", store, 1, defects::add);
     private final BufferPool buffers = bytes -> new HeapPayload(ByteBuffer.allocate(bytes));
     private final LogReader reader = new LogReader(store, buffers, shard, TrafficObserver.NONE);
 
@@ -293,7 +291,7 @@ class ReplicaLogTest {
     }
 
     @Test
-    void damageThatNobodyReadsIsFound() throws InterruptedException {
+    void aDamagedReplicaAsksForItsRepair() {
         shard.start();
         ReplicaLog log = open(new QuietListener());
         ReplicaSet all = ReplicaSet.of(SELF, LEADER, new NodeId(3));
@@ -305,18 +303,9 @@ class ReplicaLogTest {
         until(() -> sent.stream().anyMatch(m -> m instanceof PeerMessage.Report));
         push(log, new PeerMessage.Entries(1, 1, 0, 1, 0, 3, 2, 0));
         until(() -> store.bounds(GROUP).end() == 3);
-        try (Scrub scrub = new Scrub(store, () -> List.of(log), 1L << 40, 60_000)) {
-            scrub.pass();
-            assertThat(scrub.bytes()).isPositive();
-            assertThat(disk.flipBit(GROUP, 2, FLIPPED_BIT)).isTrue();
-            scrub.pass();
-            assertThat(scrub.damaged()).as("offset 2 is not committed").isZero();
-            assertThat(disk.flipBit(GROUP, 0, FLIPPED_BIT)).isTrue();
-            scrub.pass();
-            assertThat(scrub.damaged()).isOne();
-            on(() -> assertThat(reports.repairs).containsExactly(1L));
-            assertThat(log.isRepairing()).isTrue();
-        }
+        on(() -> log.damaged(new ReadResult.Damaged(0, "a flipped bit")));
+        on(() -> assertThat(reports.repairs).containsExactly(1L));
+        assertThat(log.isRepairing()).isTrue();
     }
 
     @Test

@@ -6,18 +6,18 @@ import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.proto.batch.BatchBuilder;
-import io.hadron.server.shard.MemoryStores;
-import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
+import io.hadron.storage.memory.MemoryStores;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,13 +62,13 @@ class StateResumeTest {
     private final class Side implements PeerPort {
         private final NodeId id;
         private final MemoryStore store = MemoryStores.fresh(new MemoryDisk(), defects::add);
-        private final ShardThread shard;
+        private final ThreadedShard shard;
         private final List<StoredState> installed = new CopyOnWriteArrayList<>();
         private volatile @Nullable ReplicaLog log;
 
         Side(NodeId id) {
             this.id = id;
-            this.shard = new ShardThread("node-" + id, store, 1, defects::add);
+            this.shard = new ThreadedShard("node-" + id, store, 1, defects::add);
         }
 
         void open() {

@@ -2,10 +2,10 @@ package io.hadron.control.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.server.shard.MemoryStores;
-import io.hadron.server.shard.ShardThread;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
+import io.hadron.storage.memory.MemoryStores;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,7 +22,7 @@ class CommitNewsTest {
     private final List<String> told = new CopyOnWriteArrayList<>();
     private final AtomicLong now = new AtomicLong(77 * MS);
     private final MemoryStore store = MemoryStores.fresh(new MemoryDisk(), defects::add);
-    private final ShardThread shard = new ShardThread("news", store, 1, defects::add);
+    private final ThreadedShard shard = new ThreadedShard("news", store, 1, defects::add);
     private volatile double pressure;
     private final CommitNews news = new CommitNews(new Ear(), shard, new Pressing(), now::get);
 

@@ -15,6 +15,7 @@ import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.shard.ThreadedShard;
 import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.NoTransactions;
 import io.hadron.control.stream.StreamClock;
@@ -47,7 +48,6 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.model.Tombstone;
 import io.hadron.core.partition.PartitionLimits;
-import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.StoreObserver;
@@ -74,6 +74,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a node opens, tells and deletes, and from when on. */
+@SuppressWarnings("FutureReturnValueIgnored") // timers are never cancelled
 class ReplicaDirectorTest {
     private static final UUID CLUSTER = new UUID(1, 1);
     private static final NodeId SELF = new NodeId(1);
@@ -93,7 +94,7 @@ class ReplicaDirectorTest {
                                             fault -> defects.add(fault.cause()),
                                             new StoreObserver() {}))
                             .store();
-    private final ShardThread shard = new ShardThread("director", store, 1 << 20, defects::add);
+    private final ThreadedShard shard = new ThreadedShard("director", store, 1 << 20, defects::add);
     private final Partitions partitions = new Partitions();
     private final ReplicaDirector director = director();
     private MetadataState state = MetadataState.genesis();
