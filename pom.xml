@@ -20,6 +20,7 @@
     <module>proto</module>
     <module>core</module>
     <module>ddl</module>
+    <module>packaging/launch</module>
     <module>storage</module>
     <module>control</module>
     <module>raft-controller</module>
@@ -179,6 +180,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-history</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-launch</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -72,6 +72,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-launch</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -60,6 +60,10 @@
       <version>${opentelemetry.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-launch</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -117,6 +117,10 @@
       <artifactId>hadron-client-java</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-launch</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

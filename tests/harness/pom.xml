@@ -62,6 +62,14 @@
       <groupId>io.hadron</groupId>
       <artifactId>hadron-history</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-launch</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,6 +1,7 @@
 package io.hadron.bench.compare;
 
-import java.io.BufferedReader;
+import io.hadron.launch.NodeCommand;
+import io.hadron.launch.NodeProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +29,12 @@ final class Child implements AutoCloseable {
     }
 
     private final Process process;
-    private final BufferedReader out;
     private final Path log;
 
     private Child(Process process, Path log) {
         this.process = process;
         this.log = log;
-        out = process.inputReader();
+        RUNNING.add(process);
     }
 
     /**
@@ -46,12 +47,27 @@ final class Child implements AutoCloseable {
         builder.environment().putAll(environment);
         builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         try {
-            Process process = builder.start();
-            RUNNING.add(process);
-            return new Child(process, log);
+            return new Child(builder.start(), log);
         } catch (IOException e) {
             throw new UncheckedIOException("could not start " + command.getFirst(), e);
         }
+    }
+
+    /** Starts a node of Hadron, and waits until it is ready. */
+    static Child node(NodeCommand command, Path log) {
+        NodeProcess node;
+        try {
+            node = command.errors(ProcessBuilder.Redirect.appendTo(log.toFile())).start("node");
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not start a node", e);
+        }
+        Child child = new Child(node.process(), log);
+        try {
+            node.ready().join();
+        } catch (CompletionException e) {
+            throw child.failed("ended before it printed 'ready'");
+        }
+        return child;
     }
 
     long pid() {
@@ -65,22 +81,10 @@ final class Child implements AutoCloseable {
     /** Returns the next line of its standard output; null = the end. */
     @Nullable String line() {
         try {
-            return out.readLine();
+            return process.inputReader().readLine();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Reads its output until a line starts with this text. Returns that line. */
-    String awaitLine(String start) {
-        String line = line();
-        while (line != null && !line.startsWith(start)) {
-            line = line();
-        }
-        if (line == null) {
-            throw failed("ended before it printed '" + start + "'");
-        }
-        return line;
     }
 
     /** Sends a line to its standard input. */

@@ -1,12 +1,14 @@
 package io.hadron.bench.compare;
 
+import io.hadron.launch.Jvm;
+import io.hadron.launch.LocalPorts;
+import io.hadron.launch.NodeCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Starts Hadron the way its users do. */
 final class HadronLauncher implements Launcher {
@@ -15,9 +17,7 @@ final class HadronLauncher implements Launcher {
         "-Xmx1g",
         // 500 clients in one process need more than the default, which is the size of the heap.
         "-XX:MaxDirectMemorySize=3g",
-        "-XX:+UseParallelGC",
-        "--enable-native-access=ALL-UNNAMED",
-        "--sun-misc-unsafe-memory-access=allow"
+        "-XX:+UseParallelGC"
     };
 
     private static final String REPLICAS = "3";
@@ -59,7 +59,7 @@ final class HadronLauncher implements Launcher {
         List<String> addresses = new ArrayList<>();
         try {
             for (int node = 1; node <= nodes; node++) {
-                int port = Launcher.freePort();
+                int port = LocalPorts.free();
                 started.add(start(dir, node, config(dir, node, port, addresses, fsync)));
                 addresses.add("127.0.0.1:" + port);
             }
@@ -80,7 +80,7 @@ final class HadronLauncher implements Launcher {
         return start(
                 dir,
                 node,
-                config(dir, node, Launcher.freePort(), List.of(members.split(",")), fsync));
+                config(dir, node, LocalPorts.free(), List.of(members.split(",")), fsync));
     }
 
     private String config(Path dir, int node, int port, List<String> members, boolean fsync) {
@@ -96,7 +96,7 @@ final class HadronLauncher implements Launcher {
                                 node,
                                 data(dir, node),
                                 port,
-                                nodes == 1 ? 0 : Launcher.freePort(),
+                                nodes == 1 ? 0 : LocalPorts.free(),
                                 fsync ? "always" : "os",
                                 moreConfig);
         return nodes == 1 ? text : text + cluster(members);
@@ -117,7 +117,7 @@ final class HadronLauncher implements Launcher {
         cluster: {secret: bench-secret-of-the-comparison%s}
         """
                 .formatted(
-                        Launcher.freePort(),
+                        LocalPorts.free(),
                         members.isEmpty() ? "" : ", join: \"" + members.getFirst() + "\"");
     }
 
@@ -128,31 +128,18 @@ final class HadronLauncher implements Launcher {
 
     /** Starts a node with the configuration and the data that it has in this directory. */
     Child restart(Path dir, int node) {
-        Child child =
-                Child.start(
-                        List.of(
-                                launcher.toString(),
-                                "server",
-                                "start",
-                                "--config",
-                                configFile(dir, node).toString()),
-                        Map.of(
-                                "HADRON_NO_BUILD",
-                                "1",
-                                "HADRON_HEAP",
-                                String.join(" ", HEAP),
-                                "HADRON_LIMITS_MAX_CONNECTIONS",
-                                MOST_CONNECTIONS),
-                        dir.resolve("broker-" + node + ".log"));
-        child.awaitLine("ready");
-        return child;
+        return Child.node(
+                NodeCommand.launcher(launcher)
+                        .arguments("start", "--config", configFile(dir, node).toString())
+                        .set("HADRON_HEAP", String.join(" ", HEAP))
+                        .set("HADRON_LIMITS_MAX_CONNECTIONS", MOST_CONNECTIONS),
+                dir.resolve("broker-" + node + ".log"));
     }
 
     @Override
     public List<String> loadCommand() {
-        List<String> command = Launcher.java(System.getProperty("java.class.path"), LOAD_JVM);
-        command.add(LOAD_MAIN);
-        return command;
+        return new ArrayList<>(
+                Jvm.command(Jvm.flags(LOAD_JVM), Jvm.ownClasses(), "io.hadron.bench.BenchMain"));
     }
 
     @Override

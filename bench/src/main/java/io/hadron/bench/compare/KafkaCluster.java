@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ final class KafkaCluster {
     static Broker start(KafkaLauncher launcher, Path dir, int nodes) {
         List<Ports> all =
                 IntStream.rangeClosed(1, nodes)
-                        .mapToObj(id -> new Ports(id, Launcher.freePort(), Launcher.freePort()))
+                        .mapToObj(id -> new Ports(id, LocalPorts.free(), LocalPorts.free()))
                         .toList();
         String cluster = KafkaLauncher.clusterId();
         List<Child> started = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -97,7 +98,7 @@ final class KafkaLauncher implements Launcher {
         if (nodes > 1) {
             return KafkaCluster.start(this, dir, nodes);
         }
-        int port = Launcher.freePort();
+        int port = LocalPorts.free();
         Path config = dir.resolve("server.properties");
         Path data = dir.resolve("data");
         format(config, data, port);
@@ -121,7 +122,7 @@ final class KafkaLauncher implements Launcher {
     /** Writes the configuration and formats the data directory. */
     void format(Path config, Path data, int port) {
         try {
-            Files.writeString(config, properties(data, port, Launcher.freePort()));
+            Files.writeString(config, properties(data, port, LocalPorts.free()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,14 +1,9 @@
 package io.hadron.bench.compare;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.hadron.launch.Jvm;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Starts a kind of broker, and builds the commands of its load processes. */
 interface Launcher {
@@ -17,9 +12,6 @@ interface Launcher {
 
     /** Heap settings of a measured broker. */
     List<String> HEAP = List.of("-Xms1g", "-Xmx1g");
-
-    /** Ports already used: the kernel may offer a port again as soon as it is released. */
-    Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     Side side();
 
@@ -42,22 +34,9 @@ interface Launcher {
     /** Returns a command that runs this process's JVM. */
     static List<String> java(String classPath, String... flags) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Jvm.program("java"));
         command.addAll(List.of(flags));
         command.addAll(List.of("-cp", classPath));
         return command;
-    }
-
-    /** Returns a free port that was not returned before. */
-    static int freePort() {
-        while (true) {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                if (GIVEN.add(socket.getLocalPort())) {
-                    return socket.getLocalPort();
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

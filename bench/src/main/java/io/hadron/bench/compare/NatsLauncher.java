@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.launch.LocalPorts;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ final class NatsLauncher implements Launcher {
     }
 
     private static List<Integer> ports() {
-        return IntStream.range(0, NODES).mapToObj(_ -> Launcher.freePort()).toList();
+        return IntStream.range(0, NODES).mapToObj(_ -> LocalPorts.free()).toList();
     }
 
     private static String urls(List<Integer> ports) {

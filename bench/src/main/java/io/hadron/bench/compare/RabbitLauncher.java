@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -73,8 +74,8 @@ final class RabbitLauncher implements Launcher {
 
     @Override
     public Broker start(Path dir, boolean fsync) {
-        int port = Launcher.freePort();
-        int mapperPort = Launcher.freePort();
+        int port = LocalPorts.free();
+        int mapperPort = LocalPorts.free();
         KafkaCluster.write(
                 dir.resolve("rabbitmq.conf"),
                 """
@@ -121,7 +122,7 @@ final class RabbitLauncher implements Launcher {
         all.put("ERL_EPMD_ADDRESS", "127.0.0.1");
         all.put("ERL_EPMD_PORT", Integer.toString(mapperPort));
         all.put("RABBITMQ_NODENAME", "bench@localhost");
-        all.put("RABBITMQ_DIST_PORT", Integer.toString(Launcher.freePort()));
+        all.put("RABBITMQ_DIST_PORT", Integer.toString(LocalPorts.free()));
         all.put("RABBITMQ_CONFIG_FILE", dir.resolve("rabbitmq.conf").toString());
         all.put("RABBITMQ_ENABLED_PLUGINS_FILE", dir.resolve("plugins").toString());
         all.put("RABBITMQ_MNESIA_BASE", dir.resolve("data").toString());

@@ -1,9 +1,10 @@
 package io.hadron.bench.compare;
 
+import io.hadron.launch.LocalPorts;
+import io.hadron.launch.NodeCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Measures how long a node takes to start with existing data, and its memory when idle. */
@@ -62,21 +63,9 @@ final class StartUp {
     }
 
     private void hadron(Path dir, boolean counts) {
-        List<String> command =
-                List.of(
-                        launcher.toString(),
-                        "server",
-                        "dev",
-                        "--data",
-                        dir.resolve("data").toString(),
-                        "--port",
-                        "0",
-                        "--http-port",
-                        "0");
+        NodeCommand command = NodeCommand.launcher(launcher).dev(dir.resolve("data"), 0, 0);
         long start = System.nanoTime();
-        try (Child node =
-                Child.start(command, Map.of("HADRON_NO_BUILD", "1"), dir.resolve("log"))) {
-            node.awaitLine("ready");
+        try (Child node = Child.node(command, dir.resolve("log"))) {
             double seconds = (System.nanoTime() - start) / NANOS;
             Pause.ms(IDLE_MS);
             if (counts) {
@@ -90,7 +79,7 @@ final class StartUp {
         if (kafka == null) {
             return;
         }
-        int port = Launcher.freePort();
+        int port = LocalPorts.free();
         Path config = dir.resolve("server.properties");
         if (!counts) {
             kafka.format(config, dir.resolve("data"), port);

@@ -1,5 +1,6 @@
 package io.hadron.bench.jmh;
 
+import io.hadron.launch.Jvm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.format.ResultFormatType;
@@ -24,10 +25,7 @@ public final class Microbenchmarks {
         ChainedOptionsBuilder options =
                 new OptionsBuilder()
                         .shouldFailOnError(true)
-                        .jvmArgs(
-                                "-Xmx1g",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow");
+                        .jvmArgs(Jvm.flags("-Xmx1g").toArray(String[]::new));
         for (String pattern : patterns) {
             options.include(pattern);
         }

@@ -2,6 +2,7 @@ package io.hadron.bench.jmh;
 
 import io.hadron.bench.load.Payload;
 import io.hadron.bench.load.PayloadKind;
+import io.hadron.launch.FileTrees;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchView;
@@ -22,12 +23,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -122,11 +121,7 @@ public class StoreBenchmark {
     public void close() throws IOException {
         opened().close();
         if (dir != null) {
-            try (Stream<Path> files = Files.walk(dir).sorted(Comparator.reverseOrder())) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(dir);
         }
     }
 

@@ -1,16 +1,18 @@
 package io.hadron.server.dev;
 
+import io.hadron.launch.Jvm;
+import io.hadron.launch.NodeCommand;
+import io.hadron.launch.NodeProcess;
+import io.hadron.launch.ReadyLine;
 import io.hadron.proto.wire.StatusResponse;
 import io.hadron.server.cluster.StatusProbe;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.logging.StandardError;
 import io.hadron.server.session.OutOfMemory;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +29,11 @@ public final class DevCluster {
     private static final long STOP_SECONDS = 20;
     private static final long REPORT_AFTER_MS = 300;
 
+    /** File for the launcher's start cache, if the first node should record one. */
+    private static final @Nullable String RECORD = System.getProperty("hadron.dev.record");
+
     private final DevLayout layout;
-    private final List<DevNode> nodes = new ArrayList<>();
+    private final List<NodeProcess> nodes = new ArrayList<>();
     private volatile boolean stopping;
 
     /** Stays 0 if a signal stops the cluster. */
@@ -101,8 +106,8 @@ public final class DevCluster {
      */
     private void awaitReady() throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-        List<CompletableFuture<String>> ready = nodes.stream().map(DevNode::ready).toList();
-        for (CompletableFuture<String> node : ready) {
+        List<CompletableFuture<ReadyLine>> ready = nodes.stream().map(NodeProcess::ready).toList();
+        for (CompletableFuture<ReadyLine> node : ready) {
             var _ =
                     node.whenComplete((line, failure) -> {
                         if (failure != null) {
@@ -149,26 +154,43 @@ public final class DevCluster {
      */
     private synchronized void launch(DevLayout.DevPlace place, DevLayout.@Nullable DevPlace before)
             throws IOException {
-        Map<String, String> settings = new HashMap<>();
-        settings.put("HADRON_NODE_ID", place.name());
-        settings.put("HADRON_CLUSTER_SECRET", layout.secret());
-        settings.put("HADRON_CONTROLLER_PORT", Integer.toString(place.controllerPort()));
-        settings.put("HADRON_PEER_PORT", Integer.toString(place.peerPort()));
-        Path after = null;
+        NodeCommand command = command(place, before == null);
         if (before != null) {
-            after = before.identity();
+            command.arguments("--after", before.identity().toString());
             List<DevLayout.DevPlace> others = new ArrayList<>(layout.places());
             others.remove(place);
-            settings.put("HADRON_CLUSTER_JOIN", addresses(others));
+            command.set("HADRON_CLUSTER_JOIN", addresses(others));
         }
-        DevNode node = DevNode.start(place, after, settings);
+        NodeProcess node = command.start(place.name());
         nodes.add(node);
         var _ =
                 node.exit()
                         .thenAcceptAsync(
-                                this::report,
+                                code -> report(place.name(), node.pid(), code),
                                 CompletableFuture.delayedExecutor(
                                         REPORT_AFTER_MS, TimeUnit.MILLISECONDS));
+    }
+
+    /** Returns the command of a node, with the JVM flags of this process. */
+    private NodeCommand command(DevLayout.DevPlace place, boolean first) {
+        List<String> flags =
+                new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        if (first && RECORD != null) {
+            flags.addFirst("-XX:AOTCacheOutput=" + RECORD);
+        }
+        return NodeCommand.java(flags, Jvm.ownClasses())
+                .dev(place.data(), place.port(), place.httpPort())
+                .arguments("--end-with-input")
+                .set("HADRON_NODE_ID", place.name())
+                .set("HADRON_CLUSTER_SECRET", layout.secret())
+                .set("HADRON_CONTROLLER_PORT", Integer.toString(place.controllerPort()))
+                .set("HADRON_PEER_PORT", Integer.toString(place.peerPort()))
+                .errors(ProcessBuilder.Redirect.PIPE)
+                .onLine(line -> print(place.name(), line));
+    }
+
+    private static void print(String node, String line) {
+        (ReadyLine.matches(line) ? System.out : System.err).println(node + " " + line);
     }
 
     private static String addresses(List<DevLayout.DevPlace> places) {
@@ -179,15 +201,15 @@ public final class DevCluster {
      * Reports the end of a node after a moment: a signal that stops all processes may reach the
      * nodes first.
      */
-    private void report(DevNode node) {
+    private void report(String name, long pid, int code) {
         if (!stopping) {
             System.err.println(
-                    node.place().name()
+                    name
                             + " (pid "
-                            + node.pid()
+                            + pid
                             + ") ended with exit code "
-                            + node.exitCode()
-                            + (node.exitCode() == OutOfMemory.EXIT_CODE
+                            + code
+                            + (code == OutOfMemory.EXIT_CODE
                                     ? " (out of memory: HADRON_HEAP=-Xmx1g gives more)"
                                     : "")
                             + "; the other nodes go on. To bring it back, restart the cluster.");
@@ -196,29 +218,31 @@ public final class DevCluster {
 
     private void awaitEnd() {
         CompletableFuture.allOf(
-                        nodes.stream().map(DevNode::exit).toArray(CompletableFuture<?>[]::new))
+                        nodes.stream().map(NodeProcess::exit).toArray(CompletableFuture<?>[]::new))
                 .join();
     }
 
     /** Stops all nodes at once, since no node needs to hand over its leaders. */
     private void stop() {
         stopping = true;
-        List<DevNode> all;
+        List<NodeProcess> all;
         synchronized (this) {
             all = List.copyOf(nodes);
         }
-        all.forEach(DevNode::stop);
+        all.forEach(NodeProcess::stopSilently);
         try {
             CompletableFuture.allOf(
-                            all.stream().map(DevNode::exit).toArray(CompletableFuture<?>[]::new))
+                            all.stream()
+                                    .map(NodeProcess::exit)
+                                    .toArray(CompletableFuture<?>[]::new))
                     .get(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            all.forEach(DevNode::kill);
+            all.forEach(NodeProcess::kill);
         } catch (ExecutionException | TimeoutException e) {
             System.err.println(
                     "some nodes did not stop within " + STOP_SECONDS + " s; killing them");
-            all.forEach(DevNode::kill);
+            all.forEach(NodeProcess::kill);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.server.dev;
 
+import io.hadron.launch.LocalPorts;
 import io.hadron.storage.DurableFile;
 import java.io.IOException;
 import java.io.StringReader;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.HadronClient;
-import io.hadron.server.dev.LocalPorts;
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

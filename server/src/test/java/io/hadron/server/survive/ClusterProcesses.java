@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.server.dev.LocalPorts;
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.hadron.server.survive;
 
+import io.hadron.launch.LocalPorts;
 import io.hadron.server.ServerMain;
-import io.hadron.server.dev.LocalPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package io.hadron.harness.cluster;
 
 import io.hadron.harness.released.ReleasedProgram;
+import io.hadron.launch.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,15 +72,9 @@ public final class ClientProgram implements AutoCloseable {
         String jars = client.isEmpty() ? System.getProperty("java.class.path") : client;
         ProcessBuilder builder =
                 new ProcessBuilder(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-Xmx128m",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                classes + File.pathSeparator + jars,
+                        Jvm.command(
+                                Jvm.frugalFlags("-Xmx128m"),
+                                Jvm.classes(classes + File.pathSeparator + jars),
                                 MAIN,
                                 url,
                                 name));

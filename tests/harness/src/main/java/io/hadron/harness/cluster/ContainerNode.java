@@ -8,6 +8,8 @@ import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import com.sun.security.auth.module.UnixSystem;
+import io.hadron.launch.FileTrees;
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +42,7 @@ final class ContainerNode implements Node {
     private final String image;
     private final Network network;
     private final Path data;
-    private final int port = Ports.free();
+    private final int port = LocalPorts.free();
     private final Map<String, String> settings = new TreeMap<>();
     private @Nullable GenericContainer<?> container;
     private CompletionStage<@Nullable Void> starting = CompletableFuture.completedFuture(null);
@@ -189,7 +191,7 @@ final class ContainerNode implements Node {
     @Override
     public void wipe() throws IOException {
         remove();
-        Trees.empty(data);
+        FileTrees.delete(data);
     }
 
     @Override

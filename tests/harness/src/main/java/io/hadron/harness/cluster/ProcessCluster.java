@@ -6,6 +6,7 @@ import io.hadron.harness.proxy.Links;
 import io.hadron.harness.proxy.SocketOwners;
 import io.hadron.harness.proxy.Way;
 import io.hadron.harness.proxy.WayFault;
+import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,9 +84,9 @@ public final class ProcessCluster implements StartableCluster, Network {
 
     private Node prepare() throws IOException, InterruptedException {
         int index = nodes.size();
-        int client = Ports.free();
-        int controller = Ports.free();
-        int peer = Ports.free();
+        int client = LocalPorts.free();
+        int controller = LocalPorts.free();
+        int peer = LocalPorts.free();
         Map<LinkKind, FaultProxy> before = new EnumMap<>(LinkKind.class);
         if (options.proxied()) {
             before.put(LinkKind.CLIENT, proxy(index, LinkKind.CLIENT, client));
@@ -96,7 +97,7 @@ public final class ProcessCluster implements StartableCluster, Network {
         FaultProxy front = before.get(LinkKind.CLIENT);
         int advertised = front == null ? client : front.port();
         var node =
-                new NodeProcess(
+                new ProcessNode(
                         index,
                         advertised,
                         disks.apply(index),

@@ -89,13 +89,4 @@ public final class Rot {
         }
         return end;
     }
-
-    /** Deletes a file or a directory with its content. */
-    public static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
 }

@@ -5,6 +5,7 @@ import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.disk.Rot;
+import io.hadron.launch.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ final class DamagedLogs {
                     refuses(trial, stage, node, "the database recovered up to change");
                 }
                 case 1 -> {
-                    Rot.delete(log(node));
+                    FileTrees.delete(log(node));
                     refuses(trial, stage, node, "the database recovered up to change");
                 }
                 default -> lacksItsLastMoment(trial, stage, node);

@@ -8,6 +8,7 @@ import io.hadron.client.admin.NodeMode;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.disk.Rot;
+import io.hadron.launch.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class MetadataGone {
     private static String spoil(Path metadata, int how) throws IOException {
         return switch (how) {
             case 0 -> {
-                Rot.delete(metadata);
+                FileTrees.delete(metadata);
                 yield "all metadata deleted";
             }
             case 1 -> {

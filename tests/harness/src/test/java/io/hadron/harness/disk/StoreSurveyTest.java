@@ -3,6 +3,7 @@ package io.hadron.harness.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.launch.FileTrees;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.storage.OpenRequest;
@@ -63,7 +64,7 @@ class StoreSurveyTest {
     @Test
     void aLogThatIsGoneDoesNotOpen() throws Exception {
         Path data = node(1, (byte) 'a');
-        Rot.delete(data.resolve("store/identity"));
+        FileTrees.delete(data.resolve("store/identity"));
         assertThatThrownBy(() -> StoreSurvey.of(data))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no identity file");

@@ -58,6 +58,7 @@ final class Walls {
                     Map.ofEntries(
                             Map.entry("proto", List.of()),
                             Map.entry("core", List.of()),
+                            Map.entry("launch", List.of()),
                             Map.entry("history", List.of()),
                             Map.entry("ddl", List.of("core")),
                             Map.entry("storage", List.of("core")),
@@ -65,7 +66,9 @@ final class Walls {
                             Map.entry("control", List.of("core", "proto", "storage")),
                             Map.entry(
                                     "server",
-                                    List.of("control", "core", "ddl", "proto", "raft", "storage")),
+                                    List.of(
+                                            "control", "core", "ddl", "launch", "proto", "raft",
+                                            "storage")),
                             Map.entry("client", List.of("proto")),
                             Map.entry(
                                     "testkit",
@@ -80,6 +83,7 @@ final class Walls {
                                             "client",
                                             "core",
                                             "ddl",
+                                            "launch",
                                             "operations",
                                             "outbox",
                                             "proto")),
@@ -88,13 +92,17 @@ final class Walls {
                             Map.entry(
                                     "simulation",
                                     List.of("control", "core", "history", "proto", "storage")),
-                            Map.entry("bench", List.of("client", "core", "proto", "storage")),
+                            Map.entry(
+                                    "bench",
+                                    List.of("client", "core", "launch", "proto", "storage")),
                             // Nodes are processes to it: it never calls the server.
                             Map.entry(
                                     "harness",
                                     List.of(
                                             "client",
+                                            "core",
                                             "history",
+                                            "launch",
                                             "proto",
                                             "simulation",
                                             "storage"))));

@@ -1,4 +1,4 @@
-package io.hadron.server.dev;
+package io.hadron.launch;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package io.hadron.server.dev;
+package io.hadron.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
