@@ -69,7 +69,7 @@ public final class LocalHadron implements HadronClient {
 
     private record Look(long held, long actions) {}
 
-    private LocalHadron(LocalNode node) {
+    LocalHadron(LocalNode node) {
         this.node = node;
         this.shard = node.shard();
         this.client = HadronClient.builder(url()).name("test").eventLoops(1).connect();
@@ -77,11 +77,7 @@ public final class LocalHadron implements HadronClient {
 
     /** Starts an empty broker. It listens on a free loopback port. */
     public static LocalHadron start() {
-        try {
-            return new LocalHadron(new LocalNode());
-        } catch (IOException e) {
-            throw new UncheckedIOException("the local broker cannot listen on loopback", e);
-        }
+        return new LocalHadron(LocalNode.start());
     }
 
     /** Returns the URL for further clients. Those in this process follow the broker's clock. */

@@ -48,6 +48,7 @@ import io.hadron.storage.StoreOpening;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -76,11 +77,19 @@ final class LocalNode implements AutoCloseable {
     private final MemoryStore store = openStore();
     private final VirtualShard shard = new VirtualShard(store, MEMORY_BYTES);
     private final LocalController controller = new LocalController(shard::now);
+    private final ReplicaDirector director = director();
     private final NetworkServer network;
     private final Runnable takeClockBack;
 
-    LocalNode() throws IOException {
-        ReplicaDirector director = director();
+    static LocalNode start() {
+        try {
+            return new LocalNode();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the local broker cannot listen on loopback", e);
+        }
+    }
+
+    private LocalNode() throws IOException {
         ServingWatch watch = new ServingWatch(controller::current);
         controller.listen((state, events) -> {
             director.onEvents(state, events);
@@ -204,6 +213,10 @@ final class LocalNode implements AutoCloseable {
         return "127.0.0.1:" + network.port();
     }
 
+    PooledBuffers buffers() {
+        return buffers;
+    }
+
     VirtualShard shard() {
         return shard;
     }
@@ -231,6 +244,7 @@ final class LocalNode implements AutoCloseable {
     public void close() {
         takeClockBack.run();
         network.close();
+        director.close();
         shard.close();
     }
 }

@@ -31,6 +31,7 @@ final class VirtualShard extends Shard implements AutoCloseable {
             Thread.ofPlatform().daemon().name("local-hadron").unstarted(this::loop);
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private volatile long nanos;
+    private volatile boolean closing;
     private long actions;
 
     VirtualShard(MemoryStore store, long tailBytes) {
@@ -74,7 +75,7 @@ final class VirtualShard extends Shard implements AutoCloseable {
 
     private void loop() {
         try {
-            while (!stopped.isDone()) {
+            while (!closing) {
                 boolean worked = turn();
                 actions += worked ? 1 : 0;
                 store.runPending();
@@ -87,9 +88,19 @@ final class VirtualShard extends Shard implements AutoCloseable {
                     }
                 }
             }
+            finish();
+            stopped.complete(null);
         } catch (Throwable defect) { // the test must hear of it instead of hanging
             stopped.completeExceptionally(defect);
         }
+    }
+
+    /** Queued tasks, pending writes and cached batches all hold pooled buffers. */
+    private void finish() {
+        while (turn()) {
+            store.runPending();
+        }
+        tails().clear();
     }
 
     private boolean fireNear() {
@@ -139,9 +150,13 @@ final class VirtualShard extends Shard implements AutoCloseable {
         return nanos < targetNanos;
     }
 
+    /**
+     * Runs the tasks that are queued, and waits for their end. The clock does not move any more.
+     */
     @Override
     public void close() {
-        stopped.complete(null);
+        closing = true;
         LockSupport.unpark(thread);
+        stopped.exceptionally(_ -> null).join(); // whenIdle reports a defect
     }
 }

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Timeout;
 /** A local broker for each test, with the streams {@code in}, {@code out} and {@code letters}. */
 @Timeout(60)
 abstract class LocalTest {
+    private final LocalNode node = LocalNode.start();
     final LocalHadron hadron =
-            LocalHadron.start()
+            new LocalHadron(node)
                     .applyYaml(
                             """
                             {kind: Stream, metadata: {name: in}}
@@ -33,6 +34,7 @@ abstract class LocalTest {
     @AfterEach
     void close() {
         hadron.close();
+        assertThat(node.buffers().usedBytes()).as("buffers in use after the close").isZero();
     }
 
     /** Applies the pipeline {@code p} on {@code in}. */
