@@ -31,6 +31,7 @@
     <module>integrations/testkit</module>
     <module>operations</module>
     <module>cli</module>
+    <module>tests/fixtures</module>
     <module>tests/history</module>
     <module>tests/simulation</module>
     <module>bench</module>
@@ -185,6 +186,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-launch</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -64,6 +64,11 @@
       <groupId>io.hadron</groupId>
       <artifactId>hadron-launch</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

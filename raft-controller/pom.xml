@@ -63,5 +63,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-launch</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -70,21 +70,13 @@
       <groupId>io.hadron</groupId>
       <artifactId>hadron-launch</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-fixtures</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- The failing disk, shared with the tests of the store. -->
-        <directory>../../storage/src/test/resources</directory>
-        <includes>
-          <include>failing-fsync.c</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -128,6 +120,11 @@
                 <artifactItem>
                   <groupId>${project.groupId}</groupId>
                   <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>hadron-fixtures</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
               </artifactItems>

@@ -12,4 +12,8 @@
   <artifactId>hadron-history</artifactId>
   <name>Hadron history</name>
   <description>Checks the observations of clients against the broker's promises</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
 </project>

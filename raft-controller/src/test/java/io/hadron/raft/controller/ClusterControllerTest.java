@@ -23,6 +23,7 @@ import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.launch.FileTrees;
 import io.hadron.raft.ClusterController;
 import io.hadron.raft.ControllerConfig;
 import io.hadron.raft.ControllerConfig.Identity;
@@ -164,7 +165,7 @@ class ClusterControllerTest {
     @Test
     void anEmptyDirectoryIsRefusedWhereThereWasALog() throws Exception {
         fill();
-        delete(dir.resolve("controller"));
+        FileTrees.delete(dir.resolve("controller"));
         assertRefused(Reason.STORE_MISSING);
         Files.createDirectories(dir.resolve("controller"));
         assertRefused(Reason.STORE_MISSING);
@@ -174,7 +175,7 @@ class ClusterControllerTest {
     @Test
     void aLostLogBesideItsIdentityIsRefused() throws Exception {
         fill();
-        delete(dir.resolve("controller/raft"));
+        FileTrees.delete(dir.resolve("controller/raft"));
         assertRefused(Reason.STORE_MISSING);
         assertThat(dir.resolve("controller/raft")).doesNotExist();
     }
@@ -194,8 +195,8 @@ class ClusterControllerTest {
         fill();
         Path identity = dir.resolve("controller/identity");
         Files.writeString(identity, Files.readString(identity).replace("formed", "forming"));
-        delete(dir.resolve("controller/raft"));
-        delete(dir.resolve("metadata"));
+        FileTrees.delete(dir.resolve("controller/raft"));
+        FileTrees.delete(dir.resolve("metadata"));
         try (RunningController node = RunningController.reopen(dir)) {
             assertThat(node.controller.current().nodes()).isEmpty();
         }
@@ -261,7 +262,7 @@ class ClusterControllerTest {
     @Test
     void lostMetadataIsMadeAgainFromTheLog() throws Exception {
         fill();
-        delete(dir.resolve("metadata"));
+        FileTrees.delete(dir.resolve("metadata"));
         try (RunningController node = RunningController.reopen(dir)) {
             assertThat(node.controller.current().stream(QualifiedName.parse("s19"))).isNotNull();
         }
@@ -365,13 +366,5 @@ class ClusterControllerTest {
             end--;
         }
         return end;
-    }
-
-    private static void delete(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -13,6 +13,7 @@ import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.NodeId;
+import io.hadron.launch.LocalPorts;
 import io.hadron.raft.ClusterController;
 import io.hadron.raft.ControllerConfig;
 import io.hadron.raft.ControllerConfig.Identity;
@@ -27,27 +28,22 @@ import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.storage.MetadataStore;
 import io.hadron.storage.rocksdb.RocksMetadataStore;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** Several controllers in this process, each on a fixed port of the loopback. */
 public final class ControllerCluster implements AutoCloseable {
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     public static final Timing QUICK =
             new Timing(Duration.ofMillis(300), Duration.ofSeconds(10), 50_000, 10_000);
@@ -117,27 +113,10 @@ public final class ControllerCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * Below the range from which the kernel takes ports for connections, so that nobody takes it
-     * while its node is down; and no port twice.
-     */
-    private static int freePort() {
-        while (true) {
-            int port = OwnPorts.any();
-            try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                if (GIVEN.add(port)) {
-                    return port;
-                }
-            } catch (IOException e) {
-                // Taken: another one.
-            }
-        }
-    }
-
     String address(int node) {
         Integer port = ports.get(node);
         if (port == null) {
-            port = freePort();
+            port = LocalPorts.free();
             ports.put(node, port);
         }
         return "127.0.0.1:" + port;

@@ -7,6 +7,7 @@ import io.hadron.core.cluster.MetadataOutcome.ChangeSetApplied;
 import io.hadron.core.cluster.MetadataOutcome.ProducerIdsAllocated;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.launch.Jvm;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.InputStreamReader;
@@ -60,17 +61,11 @@ class ControllerCrashTest {
     private void runAndKill(int round, int confirmations) throws Exception {
         Process process =
                 new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-Xmx256m",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                CrashingWriter.class.getName(),
-                                dir.toString(),
-                                Integer.toString(round))
+                                Jvm.command(
+                                        Jvm.frugalFlags("-Xmx256m"),
+                                        CrashingWriter.class,
+                                        dir.toString(),
+                                        Integer.toString(round)))
                         .redirectError(new File(dir.toFile(), "stderr-" + round))
                         .start();
         try (BufferedReader out =

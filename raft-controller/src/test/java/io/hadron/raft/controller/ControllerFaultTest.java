@@ -20,6 +20,7 @@ import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.launch.FileTrees;
 import io.hadron.raft.ControllerConfig;
 import io.hadron.raft.ControllerConfig.Mode;
 import io.hadron.raft.ControllerConfig.Timing;
@@ -30,16 +31,13 @@ import io.hadron.raft.host.RaftSettings;
 import io.hadron.raft.machine.SlowFlushes;
 import io.hadron.raft.membership.LeaderWatch;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,7 +62,7 @@ class ControllerFaultTest {
         try (ControllerCluster cluster = three()) {
             int wiped = cluster.follower();
             cluster.stop(wiped);
-            delete(cluster.dir(wiped));
+            FileTrees.delete(cluster.dir(wiped));
             assertThatThrownBy(() -> cluster.start(wiped, Mode.RESTART))
                     .isInstanceOfSatisfying(
                             ControllerStartException.class,
@@ -365,14 +363,6 @@ class ControllerFaultTest {
                     .isBetween(3 << 20, RaftSettings.MAX_COMMAND_BYTES);
             cluster.run(cluster.follower(), ApplyChangeSet.of(changes, 0));
             cluster.assertEqualStates();
-        }
-    }
-
-    private static void delete(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Session;
+import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;

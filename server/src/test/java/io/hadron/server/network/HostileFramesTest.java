@@ -2,6 +2,7 @@ package io.hadron.server.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.FrameLayout;

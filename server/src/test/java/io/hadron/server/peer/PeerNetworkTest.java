@@ -7,6 +7,12 @@ import io.hadron.control.session.Payload;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
+import io.hadron.fixtures.proxy.FaultProxy;
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.Links;
+import io.hadron.fixtures.proxy.SocketOwners;
+import io.hadron.fixtures.proxy.Way;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.proto.wire.peer.FailureReport;
 import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.server.config.HostPort;
@@ -29,6 +35,7 @@ class PeerNetworkTest {
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
 
+    private final Links links = new Links();
     private final long seed = System.nanoTime();
     private final Random random = new Random(seed);
     private final List<Watched> nodes = new ArrayList<>();
@@ -213,19 +220,19 @@ class PeerNetworkTest {
     void silenceIsNoticed() throws IOException {
         Watched one = node(1);
         Watched two = node(2);
-        try (Proxy proxy = new Proxy(two.network.port())) {
+        try (FaultProxy proxy = proxyOf(two)) {
             two.begin(1, one.place(1));
             one.begin(
                     1, new PeerPlace(TWO, new HostPort("127.0.0.1", proxy.port()), two.store(), 1));
             await("up", () -> one.network.isUp(TWO) && two.network.isUp(ONE));
 
-            proxy.hold(true);
+            blockBothWays();
 
             await("lost", () -> one.events.contains("lost 2"));
             await("lost", () -> two.events.contains("lost 1"));
             assertThat(one.events).doesNotContain("gone 2");
 
-            proxy.hold(false);
+            links.heal();
 
             await("healed", () -> one.network.isUp(TWO) && two.network.isUp(ONE));
         }
@@ -235,13 +242,13 @@ class PeerNetworkTest {
     void aConnectionThatBreaksAndComesBackIsNoLoss() throws IOException {
         Watched one = patient(1);
         Watched two = patient(2);
-        try (Proxy proxy = new Proxy(two.network.port())) {
+        try (FaultProxy proxy = proxyOf(two)) {
             two.begin(1, one.place(1));
             one.begin(
                     1, new PeerPlace(TWO, new HostPort("127.0.0.1", proxy.port()), two.store(), 1));
             await("up", () -> one.network.isUp(TWO) && two.network.isUp(ONE));
 
-            proxy.cut();
+            proxy.reset(Way.OUTSIDE);
 
             await("again", () -> one.events.size() == 3 && two.events.size() == 3);
             assertThat(one.events).containsExactly("up 2 1", "down 2", "up 2 1");
@@ -254,18 +261,18 @@ class PeerNetworkTest {
         Watched one =
                 add(new Watched(1, 0, "a secret of tests", Watched.QUICK + ", outbound: 1MiB"));
         Watched two = node(2);
-        try (Proxy proxy = new Proxy(two.network.port())) {
+        try (FaultProxy proxy = proxyOf(two)) {
             two.begin(1, one.place(1));
             one.begin(
                     1, new PeerPlace(TWO, new HostPort("127.0.0.1", proxy.port()), two.store(), 1));
             await("up", () -> one.network.isUp(TWO) && two.network.isUp(ONE));
-            proxy.hold(true);
+            blockBothWays();
 
             for (int i = 0; i < 1000 && !one.events.contains("down 2"); i++) {
                 send(one, TWO, i, new PeerMessage.CopiedEntries(2, 1, 1, 0, 9), 200_000);
             }
             await("reset", () -> one.events.contains("down 2"));
-            proxy.hold(false);
+            links.heal();
 
             await("healed", () -> one.network.isUp(TWO) && two.network.isUp(ONE));
         }
@@ -330,5 +337,15 @@ class PeerNetworkTest {
             assertThat(System.nanoTime()).as("waited for: %s", what).isLessThan(deadline);
             Thread.onSpinWait();
         }
+    }
+
+    private FaultProxy proxyOf(Watched node) {
+        return new FaultProxy(0, LinkKind.PEER, node.network.port(), links, new SocketOwners());
+    }
+
+    private void blockBothWays() {
+        Way way = new Way(Way.OUTSIDE, 0, LinkKind.PEER);
+        links.set(way, WayFault.BLOCKED);
+        links.set(way.back(), WayFault.BLOCKED);
     }
 }

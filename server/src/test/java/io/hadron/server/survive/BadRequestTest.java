@@ -2,6 +2,7 @@ package io.hadron.server.survive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
@@ -17,7 +18,6 @@ import io.hadron.proto.wire.Start;
 import io.hadron.proto.wire.StatusRequest;
 import io.hadron.proto.wire.StatusResponse;
 import io.hadron.proto.wire.TrimRequest;
-import io.hadron.server.network.WireClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

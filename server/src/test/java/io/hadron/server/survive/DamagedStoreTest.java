@@ -11,6 +11,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
+import io.hadron.launch.FileTrees;
 import io.hadron.proto.ErrorCode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -128,7 +129,7 @@ class DamagedStoreTest {
 
     @Test
     void theStoreIsGone() throws Exception {
-        assertThat(refused(stopped, data -> delete(data.resolve("store"))))
+        assertThat(refused(stopped, data -> FileTrees.delete(data.resolve("store"))))
                 .contains("error: no store in")
                 .contains("Check that the volume is mounted");
     }
@@ -144,7 +145,7 @@ class DamagedStoreTest {
     void theMetadataIsGoneAndMadeAgainFromTheControllersLog() throws Exception {
         Path data = dir.resolve("no-metadata");
         copy(stopped, data);
-        delete(data.resolve("metadata"));
+        FileTrees.delete(data.resolve("metadata"));
         assertWhole(data);
     }
 
@@ -152,7 +153,7 @@ class DamagedStoreTest {
     void theStoreKnowsMoreThanTheControllerAndTheMetadata() throws Exception {
         Path data = dir.resolve("short-controller");
         copy(killed, data);
-        delete(data.resolve("metadata"));
+        FileTrees.delete(data.resolve("metadata"));
         try (Stream<Path> files = Files.walk(data.resolve("controller"))) {
             Path log =
                     files.filter(file -> file.endsWith("log_inprogress_0")).findAny().orElseThrow();
@@ -162,7 +163,7 @@ class DamagedStoreTest {
         }
         assertThat(refusal(data)).contains("logs that the metadata never had");
         for (String folder : List.of("controller", "metadata")) {
-            delete(data.resolve(folder));
+            FileTrees.delete(data.resolve(folder));
             copy(killed.resolve(folder), data.resolve(folder));
         }
         assertWhole(data);
@@ -172,7 +173,7 @@ class DamagedStoreTest {
     void theControllersLogIsGone() throws Exception {
         Path data = dir.resolve("no-controller");
         copy(stopped, data);
-        delete(data.resolve("controller"));
+        FileTrees.delete(data.resolve("controller"));
         assertThat(refusal(data)).contains("error: ").contains("must be whole");
         copy(stopped.resolve("controller"), data.resolve("controller"));
         assertWhole(data);
@@ -200,7 +201,7 @@ class DamagedStoreTest {
                         refused(
                                 stopped,
                                 data -> {
-                                    delete(data.resolve("store"));
+                                    FileTrees.delete(data.resolve("store"));
                                     copy(other.resolve("store"), data.resolve("store"));
                                 }))
                 .contains("belongs to node")
@@ -315,14 +316,6 @@ class DamagedStoreTest {
                 } else {
                     Files.copy(file, target);
                 }
-            }
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
             }
         }
     }

@@ -2,7 +2,6 @@ package io.hadron.server.survive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.client.Consumer;
 import io.hadron.client.DeliveryBatch;
@@ -10,11 +9,13 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.Receipt;
+import io.hadron.fixtures.disk.DiskAssumptions;
+import io.hadron.fixtures.disk.SmallDisk;
+import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
-import io.hadron.server.network.WireClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -37,27 +38,18 @@ class DiskFullTest {
 
     @TempDir private Path dir;
 
-    private Path mount;
+    private SmallDisk disk;
+
+    @AfterEach
+    void unmount() {
+        if (disk != null) {
+            disk.close();
+        }
+    }
 
     @BeforeEach
     void mountSmallDisk() throws Exception {
-        mount = Files.createDirectory(dir.resolve("small"));
-        assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=192m", "tmpfs", mount.toString()),
-                "mounting needs root: the full disk is not tested");
-    }
-
-    @AfterEach
-    void unmount() throws Exception {
-        run("umount", mount.toString());
-    }
-
-    private static boolean run(String... command) throws InterruptedException {
-        try {
-            return new ProcessBuilder(command).redirectErrorStream(true).start().waitFor() == 0;
-        } catch (IOException e) {
-            return false;
-        }
+        disk = DiskAssumptions.smallDisk(dir.resolve("small"), 192);
     }
 
     @Test
@@ -79,7 +71,7 @@ class DiskFullTest {
                 assertThat(free()).as("refused before the disk was full").isGreaterThan(72L * MIB);
                 consume(client, acked);
                 resume(client, () -> assertThat(client.admin().trim("big", 0, -1)).isPositive());
-                Path filler = mount.resolve("filler");
+                Path filler = disk.root().resolve("filler");
                 awaitFull(node, client, filler);
                 List<String> before = values(client);
                 node.kill();
@@ -136,7 +128,7 @@ class DiskFullTest {
     }
 
     private NodeProcess node() {
-        return new NodeProcess(mount.resolve("data"))
+        return new NodeProcess(disk.root().resolve("data"))
                 .set("HADRON_STORAGE_RESERVE", "8MiB")
                 .set("HADRON_STORAGE_FULL_BELOW", "88MiB")
                 .set("HADRON_STORAGE_LOW_BELOW", "96MiB")
@@ -190,6 +182,6 @@ class DiskFullTest {
     }
 
     private long free() throws IOException {
-        return Files.getFileStore(mount).getUsableSpace();
+        return Files.getFileStore(disk.root()).getUsableSpace();
     }
 }

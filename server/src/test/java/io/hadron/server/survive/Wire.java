@@ -2,6 +2,7 @@ package io.hadron.server.survive;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.frame.FrameException;
@@ -16,7 +17,6 @@ import io.hadron.proto.wire.Settlement;
 import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.Subscribed;
 import io.hadron.proto.wire.Verdict;
-import io.hadron.server.network.WireClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

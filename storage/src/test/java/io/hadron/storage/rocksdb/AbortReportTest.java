@@ -2,6 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.launch.Jvm;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.nio.file.Files;
@@ -35,13 +36,11 @@ class AbortReportTest {
         Path report = dir.resolve("report");
         Process child =
                 new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-XX:ErrorFile=" + report,
-                                "-XX:-CreateCoredumpOnCrash",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Aborting.class.getName())
+                                Jvm.command(
+                                        Jvm.flags(
+                                                "-XX:ErrorFile=" + report,
+                                                "-XX:-CreateCoredumpOnCrash"),
+                                        Aborting.class))
                         .redirectErrorStream(true)
                         .redirectOutput(dir.resolve("output").toFile())
                         .start();

@@ -1,13 +1,9 @@
 package io.hadron.storage.rocksdb;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.hadron.launch.Jvm;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,19 +20,12 @@ final class ChildProcess {
 
     static Process start(Path dir, Map<String, String> environment, String... args)
             throws IOException {
+        Path temporary = Files.createDirectories(dir.resolve("tmp"));
         List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx128m",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-Djava.io.tmpdir=" + Files.createDirectories(dir.resolve("tmp")),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                StoreChild.class.getName()));
-        command.addAll(List.of(args));
+                Jvm.command(
+                        Jvm.frugalFlags("-Xmx128m", "-Djava.io.tmpdir=" + temporary),
+                        StoreChild.class,
+                        args);
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(dir.resolve("stderr").toFile());
         builder.environment().putAll(environment);
@@ -54,33 +43,5 @@ final class ChildProcess {
         } catch (IOException e) {
             return e.toString();
         }
-    }
-
-    /** A library with which syncs fail when they are told to. Skips the test without gcc. */
-    static Path failingSync(Path dir) throws Exception {
-        Path source = dir.resolve("failing-fsync.c");
-        try (InputStream in = ChildProcess.class.getResourceAsStream("/failing-fsync.c")) {
-            Files.copy(java.util.Objects.requireNonNull(in), source);
-        }
-        Path shim = dir.resolve("failing-fsync.so");
-        Process gcc;
-        try {
-            gcc =
-                    new ProcessBuilder(
-                                    "gcc",
-                                    "-shared",
-                                    "-fPIC",
-                                    "-o",
-                                    shim.toString(),
-                                    source.toString(),
-                                    "-ldl")
-                            .inheritIO()
-                            .start();
-        } catch (IOException e) {
-            assumeTrue(false, "no gcc here: the failing disk is not tested");
-            throw e;
-        }
-        assertThat(gcc.waitFor()).isZero();
-        return shim;
     }
 }

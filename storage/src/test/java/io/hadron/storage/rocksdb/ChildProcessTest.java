@@ -2,6 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.fixtures.disk.DiskAssumptions;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
@@ -98,13 +99,11 @@ class ChildProcessTest {
     @CsvSource({"ALWAYS, false", "ALWAYS, true", "OS, true"})
     void aFailedSyncIsFatalAndNothingCompletesAfterIt(SyncMode mode, boolean pointing)
             throws Exception {
-        Path shim = ChildProcess.failingSync(dir);
         Path flag = dir.resolve("fail-now");
         Path data = dir.resolve("data");
         Map<String, String> environment =
                 new HashMap<>(pointing ? ChildProcess.POINTING : Map.of());
-        environment.put("LD_PRELOAD", shim.toString());
-        environment.put("FAIL_SYNC_FLAG", flag.toString());
+        environment.putAll(DiskAssumptions.syncFault(flag).environment());
         if (pointing) {
             // Only these: if they were not forced, all would be well.
             environment.put("FAIL_SYNC_PATH", "/payloads/");
@@ -149,8 +148,7 @@ class ChildProcessTest {
         Path flag = dir.resolve("fail-now");
         Path data = dir.resolve("data");
         Map<String, String> environment = new HashMap<>(ChildProcess.POINTING);
-        environment.put("LD_PRELOAD", ChildProcess.failingSync(dir).toString());
-        environment.put("FAIL_SYNC_FLAG", flag.toString());
+        environment.putAll(DiskAssumptions.syncFault(flag).environment());
         environment.put("FAIL_SYNC_END", data.toString());
         Process child =
                 ChildProcess.start(

@@ -1,8 +1,9 @@
 package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hadron.fixtures.disk.DiskAssumptions;
+import io.hadron.fixtures.disk.SmallDisk;
 import io.hadron.storage.Batches;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.RetentionPolicy;
@@ -14,7 +15,6 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.StoreWrite;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,34 +34,25 @@ class FullDiskTest {
     @TempDir Path dir;
 
     private final List<SpaceState> spaces = new CopyOnWriteArrayList<>();
-    private Path mount;
+    private SmallDisk disk;
     private Fixture fixture;
+
+    @AfterEach
+    void unmount() {
+        if (disk != null) {
+            disk.close();
+        }
+    }
 
     @BeforeEach
     void mountSmallDisk() throws Exception {
-        mount = Files.createDirectory(dir.resolve("small"));
-        assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=96m", "tmpfs", mount.toString()),
-                "mounting needs root: the full disk is not tested");
-        fixture = new Fixture(mount.resolve("data"));
+        disk = DiskAssumptions.smallDisk(dir.resolve("small"), 96);
+        fixture = new Fixture(disk.root().resolve("data"));
         fixture.payloads = payloads();
-    }
-
-    @AfterEach
-    void unmount() throws Exception {
-        run("umount", mount.toString());
     }
 
     @Nullable PayloadPolicy payloads() {
         return null;
-    }
-
-    private static boolean run(String... command) throws InterruptedException {
-        try {
-            return new ProcessBuilder(command).redirectErrorStream(true).start().waitFor() == 0;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private RocksStore open(StorageSpace space) {

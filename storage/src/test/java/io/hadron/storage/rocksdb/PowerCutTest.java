@@ -2,7 +2,11 @@ package io.hadron.storage.rocksdb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hadron.fixtures.disk.DiskAssumptions;
+import io.hadron.fixtures.disk.LoopDisk;
+import io.hadron.fixtures.os.Commands;
 import io.hadron.storage.DurableFile;
 import io.hadron.storage.MetadataChange;
 import io.hadron.storage.MetadataImage;
@@ -13,8 +17,11 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
 import java.io.BufferedReader;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +41,15 @@ class PowerCutTest {
 
     @TempDir Path dir;
 
-    private MountedDisk disk;
+    private LoopDisk disk;
+    private String syncRange;
 
     @BeforeEach
     void mount() throws Exception {
-        disk = MountedDisk.make(dir);
+        assumeTrue(Commands.exists("gcc"), "no gcc here: power cuts are not tested");
+        syncRange = dir.resolve("sync-range").toString();
+        Commands.run("gcc", "-o", syncRange, "src/test/resources/sync-range.c");
+        disk = DiskAssumptions.loopDisk(dir, 256L << 20);
     }
 
     @AfterEach
@@ -60,8 +71,7 @@ class PowerCutTest {
         fixture.config = fixture.config.withSync(mode);
         Path flag = dir.resolve("fail-now");
         Map<String, String> environment = new HashMap<>();
-        environment.put("LD_PRELOAD", ChildProcess.failingSync(dir).toString());
-        environment.put("FAIL_SYNC_FLAG", flag.toString());
+        environment.putAll(DiskAssumptions.syncFault(flag).environment());
         Process child =
                 ChildProcess.start(
                         dir,
@@ -74,7 +84,7 @@ class PowerCutTest {
             assertThat(lines.lines()).as(() -> ChildProcess.stderr(dir)).contains("synced 20");
         }
         assertThat(child.waitFor()).isEqualTo(70);
-        disk.cutWithTornTail(fixture.liveLog(), TAIL, () -> {});
+        cutWithTornTail(fixture.liveLog(), TAIL, () -> {});
         assertThat(LogTail.read(fixture.config.dir().resolve("db")).isTorn()).isTrue();
 
         StoreOpening opening =
@@ -108,7 +118,7 @@ class PowerCutTest {
         try (Stream<Path> files = Files.list(metadata)) {
             log = files.filter(file -> file.toString().endsWith(".log")).findFirst().orElseThrow();
         }
-        disk.cutWithTornTail(
+        cutWithTornTail(
                 log,
                 TAIL,
                 () -> {
@@ -137,7 +147,8 @@ class PowerCutTest {
         for (String content : List.of("1", "22", "333")) {
             DurableFile.replace(file, content.getBytes(UTF_8));
             DurableFile.replacePrivate(secret, content.getBytes(UTF_8));
-            disk.cut(() -> {});
+            disk.cutPower();
+            disk.powerOn();
             assertThat(file).hasContent(content);
             assertThat(secret).hasContent(content);
         }
@@ -148,5 +159,27 @@ class PowerCutTest {
             byte[] key = ("key " + i).getBytes(UTF_8);
             store.apply(List.of(MetadataChange.put(key, new byte[2000])), 1, i);
         }
+    }
+
+    /**
+     * Cuts the power when only the end of a file has come to the disk, as it may happen: the system
+     * writes pages in any order. Whoever uses the disk must have ended, or end now.
+     */
+    private void cutWithTornTail(Path file, int bytes, Runnable users) throws Exception {
+        long from = (Files.size(file) - bytes) / 4096 * 4096;
+        assertThat(from).as("what does not come to the disk").isGreaterThan(bytes);
+        Commands.run(syncRange, file.toString(), "" + from, "" + 2 * bytes);
+        // Brings the journal to the disk, and with it the length of all files.
+        try (FileChannel other =
+                FileChannel.open(
+                        disk.root().resolve("other"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            other.write(ByteBuffer.allocate(1));
+            other.force(true);
+        }
+        disk.cutPower();
+        users.run();
+        disk.powerOn();
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import io.hadron.launch.FileTrees;
 import io.hadron.storage.BatchFrame;
 import io.hadron.storage.Batches;
 import io.hadron.storage.OpenRequest;
@@ -37,10 +38,10 @@ public final class ThroughputProbe {
         int groups = Integer.parseInt(args[4]);
         int inFlight = Math.max(1, (int) ((Long.parseLong(args[5]) << 20) / size));
         for (int i = 0; i < Integer.parseInt(args[6]); i++) {
-            delete(dir);
+            FileTrees.delete(dir);
             run(dir, mode, size, total, groups, inFlight);
         }
-        delete(dir);
+        FileTrees.delete(dir);
     }
 
     private static void run(Path dir, SyncMode mode, int size, long total, int groups, int inFlight)
@@ -129,16 +130,6 @@ public final class ThroughputProbe {
     private static String rss() throws Exception {
         try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
             return lines.filter(l -> l.startsWith("VmRSS")).findFirst().orElse("?");
-        }
-    }
-
-    private static void delete(Path dir) throws Exception {
-        if (Files.exists(dir)) {
-            try (Stream<Path> files = Files.walk(dir).sorted(java.util.Comparator.reverseOrder())) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
         }
     }
 }

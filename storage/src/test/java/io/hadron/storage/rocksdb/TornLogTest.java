@@ -2,6 +2,7 @@ package io.hadron.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.launch.FileTrees;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.SyncMode;
@@ -132,16 +133,8 @@ class TornLogTest {
             Fixture killed = killed(mode, false);
             Fixture.flip(killed.liveLog(), 0.1);
             assertThat(killed.reopen()).as(mode.name()).isInstanceOf(StoreOpening.Damaged.class);
-            delete(dir.resolve("data"));
-            delete(dir.resolve("killed"));
-        }
-    }
-
-    private static void delete(Path tree) throws Exception {
-        try (var files = Files.walk(tree)) {
-            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+            FileTrees.delete(dir.resolve("data"));
+            FileTrees.delete(dir.resolve("killed"));
         }
     }
 }

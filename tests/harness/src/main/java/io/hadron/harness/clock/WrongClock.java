@@ -1,7 +1,7 @@
 package io.hadron.harness.clock;
 
+import io.hadron.fixtures.os.SharedLibrary;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.cluster.SharedLibrary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,7 +1,7 @@
 package io.hadron.harness.cluster;
 
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.WayFault;
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.WayFault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

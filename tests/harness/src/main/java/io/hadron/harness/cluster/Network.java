@@ -1,7 +1,7 @@
 package io.hadron.harness.cluster;
 
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.WayFault;
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.WayFault;
 
 /** Injects faults into the network between the nodes of a cluster. */
 public interface Network {

@@ -1,11 +1,11 @@
 package io.hadron.harness.cluster;
 
-import io.hadron.harness.proxy.FaultProxy;
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.Links;
-import io.hadron.harness.proxy.SocketOwners;
-import io.hadron.harness.proxy.Way;
-import io.hadron.harness.proxy.WayFault;
+import io.hadron.fixtures.proxy.FaultProxy;
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.Links;
+import io.hadron.fixtures.proxy.SocketOwners;
+import io.hadron.fixtures.proxy.Way;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.hadron.harness.cluster;
 
+import io.hadron.fixtures.os.Commands;
 import io.hadron.launch.FileTrees;
 import io.hadron.launch.Jvm;
 import io.hadron.launch.NodeCommand;

@@ -1,7 +1,4 @@
-/**
- * Disk faults: power failures, full disks, blocked writes, failing syncs, damaged files and
- * restored backups.
- */
+/** Damages and examines the files of stopped nodes. */
 @NullMarked
 package io.hadron.harness.disk;
 

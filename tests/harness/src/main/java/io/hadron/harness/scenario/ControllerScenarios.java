@@ -3,10 +3,10 @@ package io.hadron.harness.scenario;
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.WayFault;
 import io.hadron.harness.workload.SchemaLoad;
 import java.time.Duration;
 import java.util.List;

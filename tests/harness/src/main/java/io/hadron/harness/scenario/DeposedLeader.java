@@ -4,12 +4,12 @@ import static io.hadron.harness.workload.WorkloadSpec.STREAM;
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
 import io.hadron.client.HadronClient;
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.ClusterView;
 import io.hadron.harness.cluster.Network;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.WayFault;
 import io.hadron.harness.workload.Producer;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.hadron.harness.scenario;
 
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
+import io.hadron.fixtures.disk.LoopDisk;
+import io.hadron.fixtures.disk.SyncFault;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.disk.LoopDisk;
-import io.hadron.harness.disk.SyncFault;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -156,7 +156,15 @@ final class DiskScenarios {
         var options = ClusterOptions.direct(trial.nodes());
         List<SyncFault> faults = new ArrayList<>();
         Stage stage =
-                trial.stage(options, USUAL, node -> faults.add(SyncFault.on(node, trial.work())));
+                trial.stage(
+                        options,
+                        USUAL,
+                        node -> {
+                            SyncFault fault =
+                                    SyncFault.build(trial.work().resolve("fail-" + node.name()));
+                            fault.environment().forEach(node::set);
+                            faults.add(fault);
+                        });
         for (int round = 0; round < trial.rounds(); round++) {
             stage.awaitTraffic(200);
             Node node = stage.leader();

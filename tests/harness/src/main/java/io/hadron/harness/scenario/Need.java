@@ -1,10 +1,9 @@
 package io.hadron.harness.scenario;
 
-import io.hadron.harness.cluster.Commands;
+import io.hadron.fixtures.disk.LoopDisk;
+import io.hadron.fixtures.os.Commands;
 import io.hadron.harness.cluster.ReleasedBuild;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** A requirement of a scenario on the machine. */
@@ -19,14 +18,8 @@ public enum Need {
     /** Returns why the requirement is not met; null = it is. */
     public @Nullable String missing() {
         return switch (this) {
-            case ROOT -> isRoot() ? null : "needs root";
-            case LOOP_DISK ->
-                    !isRoot()
-                            ? "needs root, to mount disks"
-                            : Files.exists(Path.of("/dev/loop-control"))
-                                            && Commands.exists("mkfs.ext4")
-                                    ? null
-                                    : "needs loop devices and mkfs.ext4";
+            case ROOT -> Commands.isRoot() ? null : "needs root";
+            case LOOP_DISK -> LoopDisk.missing();
             case COMPILER ->
                     Commands.exists("gcc")
                             ? null
@@ -34,10 +27,6 @@ public enum Need {
             case HISTORY -> ReleasedBuild.FIRST.missing();
             case DOCKER -> hasDocker() ? null : "no Docker engine runs here";
         };
-    }
-
-    private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
     }
 
     private static boolean hasDocker() {

@@ -2,12 +2,12 @@ package io.hadron.harness.scenario;
 
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.Way;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.harness.cluster.Cluster;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.Way;
-import io.hadron.harness.proxy.WayFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

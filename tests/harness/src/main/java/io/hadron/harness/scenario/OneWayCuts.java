@@ -3,11 +3,11 @@ package io.hadron.harness.scenario;
 import static io.hadron.harness.workload.WorkloadSpec.STREAM;
 import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Network;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.WayFault;
 
 /**
  * F05: a leader is cut off in one direction only. If it is cut off from its followers, another node

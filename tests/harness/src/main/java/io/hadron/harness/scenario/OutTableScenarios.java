@@ -1,11 +1,11 @@
 package io.hadron.harness.scenario;
 
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.Way;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.ClusterView;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.Way;
-import io.hadron.harness.proxy.WayFault;
 import io.hadron.harness.workload.OutTableLoad;
 import io.hadron.harness.workload.WorkloadSpec;
 import io.hadron.history.Observation;

@@ -1,8 +1,8 @@
 package io.hadron.harness.scenario;
 
+import io.hadron.fixtures.disk.LoopDisk;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.disk.LoopDisk;
 import java.nio.file.Path;
 import java.util.List;
 

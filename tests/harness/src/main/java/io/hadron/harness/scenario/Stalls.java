@@ -2,9 +2,9 @@ package io.hadron.harness.scenario;
 
 import static io.hadron.harness.workload.WorkloadSpec.STREAM;
 
+import io.hadron.fixtures.disk.LoopDisk;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.disk.LoopDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,12 +1,12 @@
 package io.hadron.harness.scenario;
 
 import io.hadron.client.admin.NodeMode;
+import io.hadron.fixtures.proxy.LinkKind;
+import io.hadron.fixtures.proxy.Way;
+import io.hadron.fixtures.proxy.WayFault;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Network;
 import io.hadron.harness.cluster.Node;
-import io.hadron.harness.proxy.LinkKind;
-import io.hadron.harness.proxy.Way;
-import io.hadron.harness.proxy.WayFault;
 import io.hadron.harness.workload.TransactionLoad;
 import io.hadron.harness.workload.WorkloadSpec;
 import io.hadron.proto.TransactionIds;

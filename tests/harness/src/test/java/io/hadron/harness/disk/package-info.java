@@ -1,7 +1,4 @@
-/**
- * Tests of the simulated disk faults. If a simulated power failure lost no data, scenarios with it
- * would prove nothing.
- */
+/** Tests of the survey of stores. */
 @NullMarked
 package io.hadron.harness.disk;
 

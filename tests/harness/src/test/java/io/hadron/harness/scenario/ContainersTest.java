@@ -3,7 +3,7 @@ package io.hadron.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hadron.harness.cluster.Commands;
+import io.hadron.fixtures.os.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

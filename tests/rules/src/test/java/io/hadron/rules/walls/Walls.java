@@ -58,6 +58,7 @@ final class Walls {
                     Map.ofEntries(
                             Map.entry("proto", List.of()),
                             Map.entry("core", List.of()),
+                            Map.entry("fixtures", List.of("launch", "proto")),
                             Map.entry("launch", List.of()),
                             Map.entry("history", List.of()),
                             Map.entry("ddl", List.of("core")),
@@ -101,6 +102,7 @@ final class Walls {
                                     List.of(
                                             "client",
                                             "core",
+                                            "fixtures",
                                             "history",
                                             "launch",
                                             "proto",
