@@ -35,6 +35,7 @@
     <module>tests/history</module>
     <module>tests/simulation</module>
     <module>bench</module>
+    <module>tests/system</module>
     <module>tests/harness</module>
     <module>tests/rules</module>
   </modules>

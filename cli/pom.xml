@@ -12,10 +12,6 @@
   <name>Hadron cli</name>
   <description>The hadron command</description>
 
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.hadron</groupId>
@@ -55,19 +51,8 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-testing</artifactId>
-      <version>${opentelemetry.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.hadron</groupId>
       <artifactId>hadron-launch</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.hadron</groupId>
-      <artifactId>hadron-fixtures</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -111,7 +111,7 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- tests with real processes -->
+    <!-- tests with a node in their own process -->
     <dependency>
       <groupId>io.hadron</groupId>
       <artifactId>hadron-client-java</artifactId>
@@ -127,33 +127,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <groups>!alone</groups>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Beside another cluster a node can starve and count as lost, which these tests must not see. -->
-            <id>alone</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>alone</groups>
-              <forkCount>1</forkCount>
-              <reportsDirectory>${project.build.directory}/surefire-reports-alone</reportsDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

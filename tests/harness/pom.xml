@@ -17,14 +17,10 @@
     <dependency>
       <!-- Only for the order of a parallel build: scenarios with time limits must not run beside other clusters. -->
       <groupId>io.hadron</groupId>
-      <artifactId>hadron-cli</artifactId>
+      <artifactId>hadron-system</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>

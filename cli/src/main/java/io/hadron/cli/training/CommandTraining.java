@@ -1,16 +1,13 @@
 package io.hadron.cli.training;
 
-import io.hadron.cli.HadronCli;
+import io.hadron.cli.CliRun;
 import io.hadron.cli.demo.DemoNode;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.WarningLog;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** Runs the daily commands against a temporary node, so that the start cache has their classes. */
 public final class CommandTraining {
@@ -45,20 +42,12 @@ public final class CommandTraining {
 
     /** Takes the node's directory. Deletes it, and its parent, at the end. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Env real = Env.ofProcess();
-        WarningLog.install(real);
+        WarningLog.install(Env.ofProcess());
         try (DemoNode node = DemoNode.start(Path.of(arguments[0]))) {
             for (String command : COMMANDS) {
-                Env env =
-                        new Env(
-                                new ByteArrayInputStream(
-                                        "a,b\n1,2\n".getBytes(StandardCharsets.UTF_8)),
-                                real.out(),
-                                real.err(),
-                                Map.of("HADRON_URL", node.url(), "XDG_CONFIG_HOME", arguments[0]),
-                                real.terminals());
-                if (HadronCli.run(env, command.split(" ")) != ExitCode.OK) {
-                    throw new IllegalStateException("hadron " + command + " failed");
+                CliRun run = CliRun.at(node.url()).input("a,b\n1,2\n").run(command.split(" "));
+                if (run.code() != ExitCode.OK) {
+                    throw new IllegalStateException("hadron " + command + " failed: " + run.err());
                 }
             }
             node.stopAndDelete();

@@ -1,0 +1,299 @@
+package io.hadron.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.cli.CliRun;
+import io.hadron.cli.demo.DemoNode;
+import io.hadron.client.HadronClient;
+import io.hadron.client.StartAt;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The connector between a real database and a real node. */
+@Tag("e2e")
+@Tag("slow")
+@Timeout(240)
+@ParameterizedClass(name = "{0}")
+@ValueSource(strings = {"postgres", "mariadb", "mysql"})
+class OutboxTest extends OutboxFixture {
+    private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 3);
+    private static final String WAITING = "published_at IS NULL AND error IS NULL";
+
+    @TempDir private static Path nodeFolder;
+
+    /** The node that is killed, for all databases. */
+    private static DemoNode node;
+
+    OutboxTest(String dialect) {
+        super(dialect);
+    }
+
+    @AfterAll
+    static void stopNode() throws Exception {
+        if (node != null) {
+            node.close();
+            node = null;
+        }
+    }
+
+    private String insert(String values) {
+        return inDialect("INSERT INTO outbox (`key`, type, data, stream) VALUES " + values);
+    }
+
+    @Test
+    void aRowThatCommitsLateIsPublishedAndARefusedOneStopsNothing() throws Exception {
+        usualTable();
+        NODE.run("stream", "create", namespace + "/plain");
+        connect("after: mark\nmetrics: {port: 0}");
+        try (Connection slow = database.connect();
+                Statement early = slow.createStatement()) {
+            slow.setAutoCommit(false);
+            early.execute(insert("('a', null, 'late', null)"));
+            database.execute(
+                    insert(
+                            "('b', 'paid', 'Zürich', null), ('b', null, repeat('x', 2000000), null), ('b', null, 'lost', 'nowhere'), ('b', null, 'twice', '"
+                                    + namespace
+                                    + "/plain'), ('b', null, 'last', null)"));
+            awaitRows(WAITING, 0);
+            slow.commit();
+            awaitRows(WAITING, 0);
+            List<JsonNode> records = NODE.run("peek", stream).lines();
+            assertThat(records)
+                    .extracting(record -> record.path("value").asText())
+                    .containsExactly("Zürich", "last", "late");
+            assertThat(records.getFirst().path("headers").toString())
+                    .contains("\"ce_type\":\"paid\"", "\"ce_id\":\"2\"", "ce_time");
+            assertThat(
+                            String.join(
+                                    "|",
+                                    database.query(
+                                            "SELECT error FROM "
+                                                    + table
+                                                    + " WHERE published_at IS NULL ORDER BY id")))
+                    .matches("RECORD_TOO_LARGE.*\\|.*nowhere.*\\|.*is no OutTable.*");
+            database.execute(
+                    "UPDATE " + table + " SET data = 'other', published_at = NULL WHERE id = 1");
+            awaitRows(WAITING, 0);
+            assertThat(database.query("SELECT error FROM " + table + " WHERE id = 1").getFirst())
+                    .contains("another record has this id");
+            assertThat(connector.metrics())
+                    .contains(
+                            "outbox_published_total 3",
+                            "rows_waiting 0",
+                            "rows_refused 4",
+                            "oldest_age_seconds 0");
+        }
+    }
+
+    @Test
+    void aTableOfTheUsersOwnWithTextIdsAndWithoutAColumnForErrors() throws Exception {
+        createStream("integer");
+        table = "own";
+        database.execute(
+                "CREATE TABLE own (Uid varchar(40) PRIMARY KEY, payload "
+                        + (database.isPostgres() ? "bytea" : "longblob")
+                        + ", topic varchar(40))");
+        database.execute("INSERT INTO own VALUES ('a', 'bad', 'nowhere'), ('b', 'good', 'texts')");
+        NODE.run("stream", "create", namespace + "/texts", "--out-table", "text");
+        String config =
+                file("table: own\nbatch: 1\ncolumns: {id: uid, data: payload, stream: topic}");
+        connector = new RunningConnector(NODE.url(), namespace, config);
+        awaitRows("true", 1);
+        assertThat(NODE.run("outbox", "status", "--config", config).json().path("waiting").asInt())
+                .isOne();
+        assertThat(NODE.run("peek", namespace + "/texts", "--values").out()).isEqualTo("good\n");
+        assertThat(
+                        NODE.run(
+                                        "outbox",
+                                        "run",
+                                        "--config",
+                                        file(
+                                                "table: own\nstream: "
+                                                        + stream
+                                                        + "\ncolumns: {id: uid, data: payload}"))
+                                .err())
+                .contains("needs integer ids");
+    }
+
+    @Test
+    void ofTwoRowsWithOneIdTheSecondStays() throws Exception {
+        database.execute(
+                "CREATE TABLE twins (tenant int, id bigint, data text, error text, published_at int NOT NULL DEFAULT 1, PRIMARY KEY (tenant, id))");
+        database.execute(
+                "INSERT INTO twins (tenant, id, data) VALUES (1, 1, 'same'), (2, 1, 'same')");
+        createStream("integer");
+        table = "twins";
+        connect("batch: 1");
+        awaitRows("error IS NULL", 0);
+        assertThat(NODE.run("peek", stream, "--values").out()).isEqualTo("same\n");
+        assertThat(database.query("SELECT error FROM twins"))
+                .singleElement()
+                .asString()
+                .startsWith("DUPLICATE_ID");
+    }
+
+    @Test
+    void wrongSettingsAreRefusedAtTheStart() throws Exception {
+        usualTable();
+        NODE.run("stream", "create", namespace + "/plain");
+        Map.of(
+                        usual().replace("/events", "/plain"),
+                        "is no OutTable stream",
+                        usual().replace("/events", "/none"),
+                        "none",
+                        "table: missing\nstream: " + stream,
+                        "missing",
+                        usual() + "columns: {key: nope}",
+                        "has no column nope",
+                        usual() + "bach: 1\npoll: 0s",
+                        ".yaml:5")
+                .forEach((settings, message) -> assertRefused(settings, message));
+    }
+
+    private void assertRefused(String settings, String message) {
+        try {
+            CliRun run = NODE.run("outbox", "run", "--config", file(settings));
+            assertThat(run.err()).contains(message).doesNotContain("secret");
+            assertThat(run.code()).isOne();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** More kills: {@code -Dhadron.outbox.kills=N}. */
+    @Test
+    void killsOfConnectorDatabaseAndBrokerLeaveEachRowOnceInTheOrderOfItsKey() throws Exception {
+        usualTable();
+        long seed = System.nanoTime();
+        Random random = new Random(seed);
+        database.execute("CREATE TABLE counters (name int PRIMARY KEY, total int)");
+        database.execute(
+                "INSERT INTO counters VALUES (0, 0), (1, 0), (2, 0), (3, 0), (4, 0), (5, 0)");
+        String config = file("table: " + table + "\nstream: events\nbatch: 50");
+        AtomicBoolean writing = new AtomicBoolean(true);
+
+        if (node == null) {
+            node = DemoNode.start(nodeFolder.resolve("node"));
+        }
+        CliRun.at(node.url())
+                .input("kind: Namespace\nmetadata: {name: " + namespace + "}")
+                .run("apply", "-f", "-");
+        CliRun.at(node.url()).run("stream", "create", stream, "--out-table", "integer");
+        try (HadronClient client = HadronClient.connect(node.url());
+                ExecutorService writers = Executors.newCachedThreadPool()) {
+            CliProcess working = null;
+            try {
+                for (int i = 0; i < 2; i++) {
+                    writers.execute(() -> write(writing));
+                }
+                for (int kill = 0; kill < KILLS; kill++) {
+                    if (kill % 3 == 0) {
+                        stopConnector();
+                        working =
+                                new CliProcess(
+                                        node.url(), "outbox", "run", "-c", config, "-n", namespace);
+                        working.awaitMessage("Publishing the rows");
+                        connector = new RunningConnector(node.url(), namespace, config);
+                        connector.awaitMessage("Standing by");
+                    }
+                    long goal = end(client) + 20 + random.nextInt(200);
+                    await().atMost(SOON)
+                            .pollInterval(Duration.ofMillis(50))
+                            .until(() -> end(client) > goal);
+                    switch (kill % 3) {
+                        case 0 -> working.close();
+                        case 1 -> {
+                            database.kill();
+                            database.restart();
+                        }
+                        default -> {
+                            node.kill();
+                            node.restart();
+                        }
+                    }
+                }
+                writing.set(false);
+                writers.shutdown();
+                assertThat(writers.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+                awaitRows(WAITING, 0);
+                Map<String, List<String>> found =
+                        CliRun.at(node.url())
+                                .run("peek", stream, "--count", "10000000")
+                                .lines()
+                                .stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                record -> record.path("key").asText(),
+                                                Collectors.mapping(
+                                                        record -> record.path("value").asText(),
+                                                        Collectors.toList())));
+                List<String> totals = database.query("SELECT total FROM counters ORDER BY name");
+                for (int name = 0; name < totals.size(); name++) {
+                    assertThat(found.get("" + name))
+                            .as("seed %d", seed)
+                            .isEqualTo(
+                                    IntStream.rangeClosed(1, Integer.parseInt(totals.get(name)))
+                                            .mapToObj(String::valueOf)
+                                            .toList());
+                }
+            } finally {
+                writing.set(false);
+                if (working != null) {
+                    working.close();
+                }
+            }
+        }
+    }
+
+    private long end(HadronClient client) {
+        return client.admin().offsets(stream, StartAt.first()).getFirst().committedEnd();
+    }
+
+    /** Counts up, and writes each new total to the out table in the same transaction. */
+    private void write(AtomicBoolean writing) {
+        while (writing.get()) {
+            try (Connection connection = database.connect();
+                    Statement statement = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                while (writing.get()) {
+                    int name = ThreadLocalRandom.current().nextInt(6);
+                    statement.execute("UPDATE counters SET total = total + 1 WHERE name = " + name);
+                    statement.execute(
+                            inDialect(
+                                    "INSERT INTO outbox (`key`, data) SELECT name, total FROM counters WHERE name = "
+                                            + name));
+                    connection.commit();
+                    // Writers at full speed would slow down the restarts.
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+                }
+            } catch (SQLException away) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            }
+        }
+    }
+}
