@@ -1,8 +1,8 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.consumer.AttemptRange;
@@ -13,7 +13,7 @@ import io.hadron.core.consumer.ConsumerOutcome;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Subscribed;
 import java.util.ArrayList;
@@ -77,14 +77,14 @@ public final class ChannelTable {
     public record Joining(String name, long credit, boolean reportsTakes, boolean knowsAsides) {}
 
     /** Connects a consumer that does not report takes. */
-    public long open(ClientChannel channel, ObjectId group, String name, long credit) {
-        return open(channel, group, new Joining(name, credit, false, false));
+    public long open(Feed<Subscribed, Delivery> feed, ObjectId group, String name, long credit) {
+        return open(feed, group, new Joining(name, credit, false, false));
     }
 
     /** Connects a consumer and answers its subscribe request. Returns the member's number. */
-    public long open(ClientChannel channel, ObjectId group, Joining joining) {
+    public long open(Feed<Subscribed, Delivery> feed, ObjectId group, Joining joining) {
         long member = nextMember++;
-        DeliveryChannel opened = new DeliveryChannel(channel, group, member, joining);
+        DeliveryChannel opened = new DeliveryChannel(feed, group, member, joining);
         byMember.put(member, opened);
         leader.step(
                 new ConsumerInput.MemberJoined(group, member, 0, joining.reportsTakes()),
@@ -116,19 +116,14 @@ public final class ChannelTable {
                             : Failures.of(ErrorCode.GROUP_DELETED, "the group was deleted"));
             return;
         }
-        channel.session()
-                .respond(
-                        Method.SUBSCRIBE,
-                        channel.channel(),
-                        Subscribed.newBuilder()
-                                .setConsumerGroupId(channel.group().value())
-                                .setTerm(log.term())
-                                .setEpoch(status.epoch())
-                                .setKnowsTakes(true)
-                                .setKnowsReturns(true)
-                                .build(),
-                        List.of());
-        channel.opened();
+        channel.opened(
+                Subscribed.newBuilder()
+                        .setConsumerGroupId(channel.group().value())
+                        .setTerm(log.term())
+                        .setEpoch(status.epoch())
+                        .setKnowsTakes(true)
+                        .setKnowsReturns(true)
+                        .build());
         leader.queueFlush();
     }
 

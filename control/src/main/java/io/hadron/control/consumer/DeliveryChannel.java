@@ -1,18 +1,18 @@
 package io.hadron.control.consumer;
 
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.consumer.AttemptRange;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.DeliveryToken;
 import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.core.model.ObjectId;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.DeliveredRange;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Subscribed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,7 @@ final class DeliveryChannel {
     private static final int MAX_PORTION = 8_192;
     private static final int MAX_CREDIT = 10_000_000;
 
-    private final ClientChannel channel;
-    private final Session session;
+    private final Feed<Subscribed, Delivery> feed;
     private final ObjectId group;
     private final long member;
     private final String name;
@@ -64,9 +63,11 @@ final class DeliveryChannel {
     }
 
     DeliveryChannel(
-            ClientChannel channel, ObjectId group, long member, ChannelTable.Joining joining) {
-        this.channel = channel;
-        this.session = channel.session();
+            Feed<Subscribed, Delivery> feed,
+            ObjectId group,
+            long member,
+            ChannelTable.Joining joining) {
+        this.feed = feed;
         this.group = group;
         this.member = member;
         this.name = joining.name();
@@ -104,7 +105,7 @@ final class DeliveryChannel {
     }
 
     private boolean isCongested() {
-        return session.pendingBytes() > CONGESTED_BYTES;
+        return feed.pendingBytes() > CONGESTED_BYTES;
     }
 
     /** Whether credit waits for the socket. */
@@ -115,14 +116,15 @@ final class DeliveryChannel {
     /** Runs the action once, when the socket is writable again. */
     void awaitSocket(Runnable action) {
         awaitingSocket = true;
-        session.onWritable(() -> {
+        feed.onWritable(() -> {
             awaitingSocket = false;
             action.run();
         });
     }
 
-    /** The subscribe request is answered: deliveries may begin. */
-    void opened() {
+    /** Answers the subscribe request. Deliveries may begin. */
+    void opened(Subscribed answer) {
+        feed.opened(answer);
         open = true;
     }
 
@@ -221,14 +223,14 @@ final class DeliveryChannel {
         boolean aside = sent.isAside(batches, to - from);
         List<Payload> payload =
                 aside ? sent.aside(batches.getFirst(), from, to) : sent.next(batches, from, to);
-        session.push(channel.id(), header.setAside(aside).build(), payload);
+        feed.push(header.setAside(aside).build(), payload);
     }
 
     /** Ends the channel with an error. */
     void fail(Failure failure) {
         if (!closed) {
             closed = true;
-            channel.fail(Method.SUBSCRIBE, failure);
+            feed.end(failure);
         }
     }
 
@@ -240,12 +242,8 @@ final class DeliveryChannel {
         return closed;
     }
 
-    Session session() {
-        return session;
-    }
-
-    long channel() {
-        return channel.id();
+    Caller caller() {
+        return feed.caller();
     }
 
     ObjectId group() {

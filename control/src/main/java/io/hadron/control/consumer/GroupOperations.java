@@ -206,7 +206,7 @@ public final class GroupOperations {
             figures.addMemberList(
                     MemberInfo.newBuilder()
                             .setName(channel == null ? "" : channel.name())
-                            .setAddress(channel == null ? "" : channel.session().remoteAddress())
+                            .setAddress(channel == null ? "" : channel.caller().address())
                             .setInFlight(member.inFlight())
                             .setCredit(member.credit()));
         }

@@ -1,7 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerLimits;
@@ -11,7 +11,6 @@ import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.core.consumer.SettleItem;
 import io.hadron.core.consumer.SettleResult;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.SettleRequest;
 import io.hadron.proto.wire.SettleResponse;
@@ -33,18 +32,15 @@ public final class Settlements {
     }
 
     /** Settles messages, and answers when the settlements are durable. */
-    public void settle(Session session, long correlation, long member, SettleRequest request) {
+    public void settle(long member, SettleRequest request, Reply<SettleResponse> reply) {
         long received = controller.partition().shard().nanoTime();
         DeliveryChannel channel = controller.channels().get(member);
         if (channel == null) {
-            fail(
-                    session,
-                    correlation,
-                    Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the channel is closed"));
+            reply.fail(Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the channel is closed"));
             return;
         }
         if (request.getSettlementsCount() > ConsumerLimits.MAX_SETTLE_ITEMS) {
-            tooMany(session, correlation);
+            tooMany(reply);
             return;
         }
         List<SettleItem> items = new ArrayList<>(request.getSettlementsCount());
@@ -61,14 +57,11 @@ public final class Settlements {
                 }
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
-            fail(
-                    session,
-                    correlation,
-                    Failures.of(ErrorCode.INVALID_REQUEST, "settle: " + e.getMessage()));
+            reply.fail(Failures.of(ErrorCode.INVALID_REQUEST, "settle: " + e.getMessage()));
             return;
         }
         if (ranges > ConsumerLimits.MAX_SETTLE_RANGES) {
-            tooMany(session, correlation);
+            tooMany(reply);
             return;
         }
         giveCreditBack(channel, items);
@@ -79,7 +72,7 @@ public final class Settlements {
                         new ConsumerReply() {
                             @Override
                             public void outcome(ConsumerOutcome outcome) {
-                                refused(session, correlation, outcome);
+                                refused(reply, outcome);
                             }
 
                             @Override
@@ -91,20 +84,18 @@ public final class Settlements {
                                             controller.partition().shard().nanoTime() - received);
                                 }
                                 dropped(channel, items, results);
-                                answer(session, correlation, known, results);
+                                answer(reply, known, results);
                             }
 
                             @Override
                             public void lost(Failure failure) {
-                                fail(session, correlation, failure);
+                                reply.fail(failure);
                             }
                         });
     }
 
-    private static void tooMany(Session session, long correlation) {
-        fail(
-                session,
-                correlation,
+    private static void tooMany(Reply<SettleResponse> reply) {
+        reply.fail(
                 Failures.of(
                         ErrorCode.LIMIT_EXCEEDED,
                         "settle: at most "
@@ -209,7 +200,7 @@ public final class Settlements {
     }
 
     private static void answer(
-            Session session, long correlation, boolean[] known, List<SettleResult> results) {
+            Reply<SettleResponse> reply, boolean[] known, List<SettleResult> results) {
         SettleResponse.Builder response = SettleResponse.newBuilder();
         boolean allOk = true;
         int next = 0;
@@ -221,18 +212,14 @@ public final class Settlements {
         if (allOk) {
             response.clearCodes();
         }
-        session.respond(Method.SETTLE, correlation, response.build(), List.of());
+        reply.answer(response.build());
     }
 
-    private static void refused(Session session, long correlation, ConsumerOutcome outcome) {
+    private static void refused(Reply<SettleResponse> reply, ConsumerOutcome outcome) {
         Failure failure = ChannelTable.refusal(outcome);
         if (failure != null) {
-            fail(session, correlation, failure);
+            reply.fail(failure);
         }
-    }
-
-    private static void fail(Session session, long correlation, Failure failure) {
-        session.fail(Method.SETTLE, correlation, failure);
     }
 
     private static ErrorCode codeOf(SettleResult result) {

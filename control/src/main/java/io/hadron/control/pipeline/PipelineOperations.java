@@ -1,6 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
@@ -29,7 +30,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +46,6 @@ public final class PipelineOperations {
     private final PipelineWriter writer;
     private final PipelineMachine machine;
     private final Function<ObjectId, @Nullable String> problems;
-
-    /** Receives one of the two, on the shard. */
-    public record Reply<T>(Consumer<T> value, Consumer<Failure> failure) {}
 
     PipelineOperations(PipelineWriter writer, Function<ObjectId, @Nullable String> problems) {
         this.writer = writer;
@@ -75,18 +72,18 @@ public final class PipelineOperations {
             PipelineAt at, Reply<T> reply, BiConsumer<ObjectId, PipelineView> action) {
         Failure refusal = refusal(at);
         if (refusal != null) {
-            reply.failure.accept(refusal);
+            reply.fail(refusal);
             return;
         }
         ObjectId id = new ObjectId(at.getPipeline());
         if (!writer.change(() -> action.accept(id, Objects.requireNonNull(machine.view(id))))) {
-            reply.failure.accept(PipelineTerm.lost(writer));
+            reply.fail(PipelineTerm.lost(writer));
         }
     }
 
     private void afterCommit(Reply<?> reply, Runnable answer) {
         machine.hurry();
-        writer.afterCommit(answer, () -> reply.failure.accept(PipelineTerm.lost(writer)));
+        writer.afterCommit(answer, () -> reply.fail(PipelineTerm.lost(writer)));
     }
 
     // ------------------------------------------------------------------ questions
@@ -97,7 +94,7 @@ public final class PipelineOperations {
                 reply,
                 (id, view) -> {
                     PipelineFigures figures = figures(id, view);
-                    afterCommit(reply, () -> reply.value.accept(figures));
+                    afterCommit(reply, () -> reply.answer(figures));
                 });
     }
 
@@ -156,7 +153,7 @@ public final class PipelineOperations {
                                                             Events.record(
                                                                     loaded.payloads().get(i)));
                                                 }
-                                                reply.value.accept(response.build());
+                                                reply.answer(response.build());
                                             }));
                 });
     }
@@ -222,9 +219,9 @@ public final class PipelineOperations {
                             reply,
                             () -> {
                                 if (refusal == null) {
-                                    reply.value.accept(response.build());
+                                    reply.answer(response.build());
                                 } else {
-                                    reply.failure.accept(refusal);
+                                    reply.fail(refusal);
                                 }
                             });
                 });

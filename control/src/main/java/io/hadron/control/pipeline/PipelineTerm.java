@@ -1,8 +1,8 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
@@ -18,12 +18,13 @@ import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.Task;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.proto.wire.StageOpened;
+import io.hadron.proto.wire.TaskPush;
 import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.proto.wire.TaskReportResponse;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -114,7 +115,7 @@ public final class PipelineTerm {
         for (WorkerChannel channel : List.copyOf(channels.values())) {
             if (channel.worker.pipeline().equals(id)) {
                 close(channel);
-                channel.channel.fail(Method.STAGE_OPEN, deleted);
+                channel.feed.end(deleted);
             }
         }
     }
@@ -165,7 +166,8 @@ public final class PipelineTerm {
      * Opens the channel of a worker and answers its request. Returns null if the request was
      * refused.
      */
-    public @Nullable WorkerChannel open(ClientChannel channel, StageOpenRequest request) {
+    public @Nullable WorkerChannel open(
+            Feed<StageOpened, TaskPush> feed, StageOpenRequest request) {
         Failure refusal = operations.refusal(request.getAt());
         Worker worker =
                 refusal != null
@@ -177,8 +179,7 @@ public final class PipelineTerm {
                                         request.getWorker(),
                                         request.getWindow());
         if (worker == null) {
-            channel.fail(
-                    Method.STAGE_OPEN,
+            feed.end(
                     refusal != null
                             ? refusal
                             : Failures.of(
@@ -189,14 +190,9 @@ public final class PipelineTerm {
                                             + Names.quoted(request.getStage())));
             return null;
         }
-        WorkerChannel opened = new WorkerChannel(worker, channel, writer);
+        WorkerChannel opened = new WorkerChannel(worker, feed, writer);
         channels.put(worker, opened);
-        channel.session()
-                .respond(
-                        Method.STAGE_OPEN,
-                        channel.id(),
-                        StageOpened.getDefaultInstance(),
-                        List.of());
+        feed.opened(StageOpened.getDefaultInstance());
         writer.queueFlush();
         return opened;
     }
@@ -208,17 +204,13 @@ public final class PipelineTerm {
      */
     public void report(
             WorkerChannel from,
-            long correlation,
             TaskReportRequest request,
-            List<ReportedOutput> bytes) {
-        Session session = from.channel.session();
+            List<ReportedOutput> bytes,
+            Reply<TaskReportResponse> reply) {
         if (from.isClosed()) {
-            session.fail(
-                    Method.STAGE_REPORT,
-                    correlation,
-                    Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the worker's channel has ended"));
-        } else if (!writer.change(() -> reports.take(from, correlation, request, bytes))) {
-            session.fail(Method.STAGE_REPORT, correlation, lost(writer));
+            reply.fail(Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the worker's channel has ended"));
+        } else if (!writer.change(() -> reports.take(from, request, bytes, reply))) {
+            reply.fail(lost(writer));
         }
     }
 
@@ -301,7 +293,7 @@ public final class PipelineTerm {
         deadline.set(Long.MAX_VALUE);
         for (WorkerChannel channel : channels.values()) {
             channel.close();
-            channel.channel.fail(Method.STAGE_OPEN, why);
+            channel.feed.end(why);
         }
         channels.clear();
     }

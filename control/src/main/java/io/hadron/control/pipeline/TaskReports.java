@@ -1,7 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Reply;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
@@ -14,7 +14,6 @@ import io.hadron.core.pipeline.TaskDesk;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.KeyHash;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TaskOutput;
 import io.hadron.proto.wire.TaskRefusal;
@@ -74,9 +73,9 @@ final class TaskReports {
      */
     void take(
             WorkerChannel from,
-            long correlation,
             TaskReportRequest request,
-            List<ReportedOutput> outputs) {
+            List<ReportedOutput> outputs,
+            Reply<TaskReportResponse> reply) {
         TaskReportResponse.Builder response = TaskReportResponse.newBuilder();
         List<Completion> completions = new ArrayList<>();
         if (request.getDrain()) {
@@ -97,16 +96,12 @@ final class TaskReports {
             }
             writer.limit();
         }
-        Session session = from.channel.session();
-        Runnable answer =
-                () ->
-                        session.respond(
-                                Method.STAGE_REPORT, correlation, response.build(), List.of());
+        Runnable answer = () -> reply.answer(response.build());
         writer.afterCommit(
                 request.getAfterOutputs()
                         ? () -> await(new Awaited(completions, response, answer))
                         : answer,
-                () -> session.fail(Method.STAGE_REPORT, correlation, PipelineTerm.lost(writer)));
+                () -> reply.fail(PipelineTerm.lost(writer)));
     }
 
     private void await(Awaited answer) {

@@ -1,6 +1,6 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.core.model.StageSpec;
@@ -12,6 +12,7 @@ import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.OutputTarget;
+import io.hadron.proto.wire.StageOpened;
 import io.hadron.proto.wire.TaskHead;
 import io.hadron.proto.wire.TaskPush;
 import io.hadron.proto.wire.TaskShape;
@@ -30,16 +31,16 @@ public final class WorkerChannel {
     private static final long RETRY_MS = 100;
 
     final Worker worker;
-    final ClientChannel channel;
+    final Feed<StageOpened, TaskPush> feed;
 
     private final PipelineWriter writer;
     private final Deque<Task> outgoing = new ArrayDeque<>();
     private boolean busy;
     private boolean closed;
 
-    WorkerChannel(Worker worker, ClientChannel channel, PipelineWriter writer) {
+    WorkerChannel(Worker worker, Feed<StageOpened, TaskPush> feed, PipelineWriter writer) {
         this.worker = worker;
-        this.channel = channel;
+        this.feed = feed;
         this.writer = writer;
     }
 
@@ -62,9 +63,8 @@ public final class WorkerChannel {
     void send() {
         while (!busy && !outgoing.isEmpty()) {
             busy = true;
-            if (channel.session().pendingBytes() >= SOCKET_BYTES) {
-                channel.session()
-                        .onWritable(() -> writer.shard.execute(() -> writer.later(1, this::goOn)));
+            if (feed.pendingBytes() >= SOCKET_BYTES) {
+                feed.onWritable(() -> writer.shard.execute(() -> writer.later(1, this::goOn)));
                 return;
             }
             List<Task> tasks = new ArrayList<>();
@@ -106,11 +106,9 @@ public final class WorkerChannel {
             return;
         }
         if (!tasks.isEmpty()) {
-            channel.session()
-                    .push(
-                            channel.id(),
-                            header(tasks),
-                            loaded.payloads().stream().<Payload>map(HeapPayload::new).toList());
+            feed.push(
+                    header(tasks),
+                    loaded.payloads().stream().<Payload>map(HeapPayload::new).toList());
         }
         busy = false;
         if (!outgoing.isEmpty()) {

@@ -1,6 +1,6 @@
 /**
- * The controllers' view of a client: a session for answers and pushes, and reference-counted
- * payloads. The network layer implements both.
+ * The drivers' view of a client, whatever its protocol: a reply for each request, a feed for each
+ * channel, and reference-counted payloads.
  */
 @NullMarked
 package io.hadron.control.session;

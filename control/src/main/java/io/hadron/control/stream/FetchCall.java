@@ -3,11 +3,10 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.FetchRequest;
 import io.hadron.proto.wire.FetchResponse;
@@ -23,16 +22,13 @@ public final class FetchCall implements PartitionReader {
     private static final int MAX_WAIT_MS = 60_000;
 
     private final StreamController partition;
-    private final Session session;
-    private final long correlation;
+    private final Reply<FetchResponse> reply;
     private final FetchRequest request;
     private @Nullable ShardTimer timer;
 
-    public FetchCall(
-            StreamController partition, Session session, long correlation, FetchRequest request) {
+    public FetchCall(StreamController partition, FetchRequest request, Reply<FetchResponse> reply) {
         this.partition = partition;
-        this.session = session;
-        this.correlation = correlation;
+        this.reply = reply;
         this.request = request;
     }
 
@@ -133,9 +129,7 @@ public final class FetchCall implements PartitionReader {
     }
 
     private void respond(List<Payload> batches) {
-        session.respond(
-                Method.FETCH,
-                correlation,
+        reply.answer(
                 FetchResponse.newBuilder()
                         .setLowMark(partition.log().lowMark())
                         .setCommittedEnd(partition.log().committedEnd())
@@ -149,6 +143,6 @@ public final class FetchCall implements PartitionReader {
         if (timer != null) {
             timer.cancel();
         }
-        session.fail(Method.FETCH, correlation, failure);
+        reply.fail(failure);
     }
 }

@@ -1,13 +1,11 @@
 package io.hadron.control.stream;
 
 import io.hadron.control.log.ReadResult;
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Feed;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.partition.Intent;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ReadOpened;
 import io.hadron.proto.wire.ReadPush;
@@ -26,8 +24,7 @@ public final class ReadChannel implements PartitionReader {
     private static final long NOTICE_MS = 1_000;
 
     private final StreamController partition;
-    private final ClientChannel channel;
-    private final Session session;
+    private final Feed<ReadOpened, ReadPush> feed;
     private long next;
     private long credit;
     private boolean pumping;
@@ -40,10 +37,12 @@ public final class ReadChannel implements PartitionReader {
     private long noticedAt = -1;
 
     public ReadChannel(
-            StreamController partition, ClientChannel channel, long from, long creditBytes) {
+            StreamController partition,
+            Feed<ReadOpened, ReadPush> feed,
+            long from,
+            long creditBytes) {
         this.partition = partition;
-        this.channel = channel;
-        this.session = channel.session();
+        this.feed = feed;
         this.next = from;
         this.credit = creditBytes;
     }
@@ -65,15 +64,12 @@ public final class ReadChannel implements PartitionReader {
             failed(Failures.outOfRange(next, low, end));
             return;
         }
-        session.respond(
-                Method.READ_OPEN,
-                channel.id(),
+        feed.opened(
                 ReadOpened.newBuilder()
                         .setOffset(next)
                         .setLowMark(low)
                         .setCommittedEnd(end)
-                        .build(),
-                List.of());
+                        .build());
         pump();
     }
 
@@ -104,9 +100,9 @@ public final class ReadChannel implements PartitionReader {
             } else if (next >= partition.log().committedEnd()) {
                 waitingForData = true;
                 partition.awaitData(this);
-            } else if (session.pendingBytes() > MAX_PENDING_BYTES) {
+            } else if (feed.pendingBytes() > MAX_PENDING_BYTES) {
                 waitingForSocket = true;
-                session.onWritable(() -> partition.shard().execute(this::socketReady));
+                feed.onWritable(() -> partition.shard().execute(this::socketReady));
             } else if (undecided != null) {
                 meet(undecided);
             } else {
@@ -120,8 +116,7 @@ public final class ReadChannel implements PartitionReader {
     private void meet(Intent intent) {
         if (skipsUndecided) {
             StoredBatch gap = VisibleRecords.gap(intent.to() - 1);
-            session.push(
-                    channel.id(),
+            feed.push(
                     header().setSkipped((int) (intent.to() - next))
                             .setTransaction(intent.transaction())
                             .build(),
@@ -148,8 +143,7 @@ public final class ReadChannel implements PartitionReader {
         Intent intent = closed ? null : partition.intents().undecidedAt(next);
         if (intent != null && next == waitedAt) {
             noticedAt = next;
-            session.push(
-                    channel.id(), header().setTransaction(intent.transaction()).build(), List.of());
+            feed.push(header().setTransaction(intent.transaction()).build(), List.of());
         } else if (intent != null) {
             queueNotice();
         }
@@ -207,12 +201,12 @@ public final class ReadChannel implements PartitionReader {
         for (StoredBatch batch : batches) {
             bytes += batch.payload().size();
         }
-        if (bytes > MAX_PENDING_BYTES && session.pendingBytes() > MAX_PENDING_BYTES) {
+        if (bytes > MAX_PENDING_BYTES && feed.pendingBytes() > MAX_PENDING_BYTES) {
             // Readers of several partitions share the socket. When it is busy, large records wait
             // for their turn.
             batches.forEach(batch -> batch.payload().release());
             waitingForSocket = true;
-            session.onWritable(() -> partition.shard().execute(this::socketReady));
+            feed.onWritable(() -> partition.shard().execute(this::socketReady));
             return;
         }
         ReadPush header = header().build();
@@ -224,14 +218,14 @@ public final class ReadChannel implements PartitionReader {
                         batches.getLast().lastOffset() + 1 - next,
                         bytes);
         next = batches.getLast().lastOffset() + 1;
-        session.push(channel.id(), header, batches.stream().map(StoredBatch::payload).toList());
+        feed.push(header, batches.stream().map(StoredBatch::payload).toList());
     }
 
     @Override
     public void failed(Failure failure) {
         if (!closed) {
             closed = true;
-            channel.fail(Method.READ_OPEN, failure);
+            feed.end(failure);
         }
     }
 }

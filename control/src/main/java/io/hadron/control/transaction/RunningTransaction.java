@@ -3,6 +3,7 @@ package io.hadron.control.transaction;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.core.cluster.MetadataView;
@@ -13,7 +14,6 @@ import io.hadron.core.model.Ending;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.transaction.Statements;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TxAck;
 import io.hadron.proto.wire.TxRequest;
@@ -46,7 +46,7 @@ final class RunningTransaction {
      * An unanswered request. Its statements have the numbers from {@code first} on, batches first.
      */
     private record Unanswered(
-            long correlation,
+            Reply<TxResponse> reply,
             TxRequest header,
             int first,
             List<ControlGroup> targets,
@@ -100,9 +100,7 @@ final class RunningTransaction {
             channel.refuse(call, refusal);
             return;
         }
-        requests.add(
-                new Unanswered(
-                        call.correlation(), header, first, targets, term.shard().nanoTime()));
+        requests.add(new Unanswered(call.reply(), header, first, targets, term.shard().nanoTime()));
         send(call, first);
         proceed();
     }
@@ -266,12 +264,7 @@ final class RunningTransaction {
             if (then == TxRequest.Then.COMMIT) {
                 decide();
             } else {
-                channel.session()
-                        .respond(
-                                Method.TX,
-                                requests.remove().correlation(),
-                                response(request),
-                                List.of());
+                requests.remove().reply().answer(response(request));
             }
         }
     }
@@ -353,7 +346,7 @@ final class RunningTransaction {
                         term.shard().nanoTime()
                                 - (commit == null ? sinceNanos : commit.sinceNanos()));
         if (commit != null) {
-            channel.respondAfterTurn(commit.correlation(), response(commit));
+            channel.respondAfterTurn(commit.reply(), response(commit));
         }
     }
 
@@ -364,8 +357,7 @@ final class RunningTransaction {
     }
 
     void failRequests(Failure failure) {
-        requests.forEach(
-                request -> channel.session().fail(Method.TX, request.correlation(), failure));
+        requests.forEach(request -> request.reply().fail(failure));
         requests.clear();
     }
 
@@ -386,7 +378,7 @@ final class RunningTransaction {
     }
 
     String client() {
-        return channel.session().clientName() + "@" + channel.session().remoteAddress();
+        return channel.caller().name() + "@" + channel.caller().address();
     }
 
     Statements statements() {

@@ -1,8 +1,10 @@
 package io.hadron.control.transaction;
 
 import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.wire.TxRequest;
+import io.hadron.proto.wire.TxResponse;
 import java.util.List;
 
 /**
@@ -12,7 +14,7 @@ import java.util.List;
  * @param release must run once for each batch, when its payload is no longer needed; on any thread
  */
 public record TransactionCall(
-        long correlation, TxRequest header, List<CheckedBatch> batches, Runnable release) {
+        TxRequest header, List<CheckedBatch> batches, Reply<TxResponse> reply, Runnable release) {
     /** A batch with the id of the transaction as its producer id. */
     public record CheckedBatch(BatchInfo info, Payload payload) {}
 

@@ -1,15 +1,15 @@
 package io.hadron.control.transaction;
 
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
 import io.hadron.core.model.Ending;
 import io.hadron.core.transaction.IdLeases;
 import io.hadron.core.transaction.Statements;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.TransactionLimits;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import io.hadron.proto.wire.TxEnded;
@@ -31,7 +31,7 @@ public final class TransactionChannel {
             Failures.of(ErrorCode.ROLLED_BACK, "its client rolled it back");
 
     private final TransactionTerm term;
-    private final ClientChannel client;
+    private final Feed<TxLease, TxEnded> feed;
     private final long number;
 
     /** The transactions whose outcome the client has not been told. */
@@ -40,37 +40,29 @@ public final class TransactionChannel {
     private boolean opened;
     private @Nullable Failure closedWith;
 
-    TransactionChannel(TransactionTerm term, ClientChannel client, long number) {
+    TransactionChannel(TransactionTerm term, Feed<TxLease, TxEnded> feed, long number) {
         this.term = term;
-        this.client = client;
+        this.feed = feed;
         this.number = number;
     }
 
     /** Answers a request with a new lease of ids. */
-    public void lease(Method method, long correlation) {
+    public void lease(Reply<TxLease> reply) {
         Failure closed = closedWith;
         if (closed != null) {
-            if (opened) {
-                session().fail(method, correlation, closed);
-            } else {
-                client.fail(method, closed);
-            }
+            reply.fail(closed);
             return;
         }
         OptionalLong first = term.machine().lease(number);
         if (first.isPresent()) {
             opened = true;
-            session()
-                    .respond(
-                            method,
-                            correlation,
-                            TxLease.newBuilder()
-                                    .setFirst(first.getAsLong())
-                                    .setCount(IdLeases.SIZE)
-                                    .build(),
-                            List.of());
+            reply.answer(
+                    TxLease.newBuilder()
+                            .setFirst(first.getAsLong())
+                            .setCount(IdLeases.SIZE)
+                            .build());
         } else {
-            Runnable again = () -> lease(method, correlation);
+            Runnable again = () -> lease(reply);
             term.log().barrier(again, again);
         }
     }
@@ -90,7 +82,7 @@ public final class TransactionChannel {
         } else if (header.getThen() == TxRequest.Then.ROLL_BACK) {
             call.discard();
             term.rollBack(header.getId(), Ending.WITHDRAWN, BY_CLIENT);
-            respondAfterTurn(call.correlation(), TxResponse.getDefaultInstance());
+            respondAfterTurn(call.reply(), TxResponse.getDefaultInstance());
         } else {
             transaction.take(call);
         }
@@ -158,16 +150,15 @@ public final class TransactionChannel {
 
     void refuse(TransactionCall call, Failure failure) {
         call.discard();
-        session().fail(Method.TX, call.correlation(), failure);
+        call.reply().fail(failure);
     }
 
     /**
      * Answers after the decisions of this turn have left, so that the client's next request finds
      * them applied on this node.
      */
-    void respondAfterTurn(long correlation, TxResponse response) {
-        term.shard()
-                .atTurnEnd(() -> session().respond(Method.TX, correlation, response, List.of()));
+    void respondAfterTurn(Reply<TxResponse> reply, TxResponse response) {
+        term.shard().atTurnEnd(() -> reply.answer(response));
     }
 
     void committed(long id) {
@@ -177,11 +168,7 @@ public final class TransactionChannel {
     void rolledBack(long id, Failure cause) {
         own.remove(id);
         if (closedWith == null && !cause.equals(BY_CLIENT)) {
-            session()
-                    .push(
-                            client.id(),
-                            TxEnded.newBuilder().setId(id).setCause(cause).build(),
-                            List.of());
+            feed.push(TxEnded.newBuilder().setId(id).setCause(cause).build(), List.of());
         }
     }
 
@@ -198,7 +185,7 @@ public final class TransactionChannel {
     void fail(Failure failure) {
         end(failure);
         if (opened) {
-            client.fail(Method.TX_OPEN, failure);
+            feed.end(failure);
         }
     }
 
@@ -217,7 +204,7 @@ public final class TransactionChannel {
         term.closed(this);
     }
 
-    Session session() {
-        return client.session();
+    Caller caller() {
+        return feed.caller();
     }
 }

@@ -1,10 +1,11 @@
 package io.hadron.control.transaction;
 
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Feed;
 import io.hadron.control.stream.PartitionListener;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
-import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.TxEnded;
+import io.hadron.proto.wire.TxLease;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -46,13 +47,13 @@ public final class TransactionController implements PartitionListener {
     }
 
     /** Opens a channel and answers the client. Returns null if this replica does not lead. */
-    public @Nullable TransactionChannel open(ClientChannel client) {
+    public @Nullable TransactionChannel open(Feed<TxLease, TxEnded> feed) {
         TransactionTerm current = term;
         if (current == null) {
-            client.fail(Method.TX_OPEN, partition.notServing());
+            feed.end(partition.notServing());
             return null;
         }
-        return current.open(client);
+        return current.open(feed);
     }
 
     /** Takes the answers and questions of a participant. */

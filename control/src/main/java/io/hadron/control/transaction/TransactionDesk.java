@@ -1,6 +1,7 @@
 package io.hadron.control.transaction;
 
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -17,7 +18,6 @@ import io.hadron.proto.wire.TxPart;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,40 +48,40 @@ public final class TransactionDesk {
     }
 
     /** Describes a transaction as it is now. */
-    public void describe(long id, Consumer<TxInfo> then, Consumer<Failure> failed) {
-        when(term.machine().phase(id) != Phase.UNKNOWN, () -> answer(id, then, failed), failed);
+    public void describe(long id, Reply<TxInfo> reply) {
+        when(term.machine().phase(id) != Phase.UNKNOWN, () -> answer(id, reply), reply);
     }
 
     /**
      * Rolls a transaction back if it is open, and waits for its decision otherwise. So the answer
      * is final.
      */
-    public void settle(long id, String why, Consumer<TxInfo> then, Consumer<Failure> failed) {
+    public void settle(long id, String why, Reply<TxInfo> reply) {
         term.rollBack(id, Ending.REVOKED, Failures.of(ErrorCode.TRANSACTION_ABORTED, why));
         Phase before = term.machine().phase(id);
         when(
                 before != Phase.UNKNOWN && before != Phase.DECIDING,
                 () -> {
                     if (before == Phase.UNKNOWN) {
-                        failed.accept(unknown(id));
+                        reply.fail(unknown(id));
                     } else {
-                        answer(id, then, failed);
+                        answer(id, reply);
                     }
                 },
-                failed);
+                reply);
     }
 
-    private void when(boolean known, Runnable answer, Consumer<Failure> failed) {
+    private void when(boolean known, Runnable answer, Reply<TxInfo> reply) {
         if (known) {
             answer.run();
         } else {
-            term.log().barrier(answer, () -> failed.accept(term.ended()));
+            term.log().barrier(answer, () -> reply.fail(term.ended()));
         }
     }
 
-    private void answer(long id, Consumer<TxInfo> then, Consumer<Failure> failed) {
+    private void answer(long id, Reply<TxInfo> reply) {
         if (term.machine().phase(id) == Phase.UNKNOWN) {
-            failed.accept(unknown(id));
+            reply.fail(unknown(id));
         } else {
             TxInfo.Builder info = info(id, TransactionLimits.PARTICIPANTS);
             term.machine()
@@ -91,7 +91,7 @@ public final class TransactionDesk {
                                     TxPart.newBuilder()
                                             .setGroup(part.group())
                                             .addAllBaseOffsets(part.baseOffsets())));
-            then.accept(info.build());
+            reply.answer(info.build());
         }
     }
 

@@ -1,7 +1,8 @@
 package io.hadron.control.transaction;
 
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.HeapAccount.Use;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
@@ -18,9 +19,10 @@ import io.hadron.core.transaction.TransactionEntry;
 import io.hadron.core.transaction.TransactionMachine;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
+import io.hadron.proto.wire.TxEnded;
+import io.hadron.proto.wire.TxLease;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.proto.wire.peer.TxDecision;
 import io.hadron.proto.wire.peer.TxLockAnswer;
@@ -111,10 +113,10 @@ final class TransactionTerm {
         }
     }
 
-    TransactionChannel open(ClientChannel client) {
-        TransactionChannel channel = new TransactionChannel(this, client, ++lastChannel);
+    TransactionChannel open(Feed<TxLease, TxEnded> feed) {
+        TransactionChannel channel = new TransactionChannel(this, feed, ++lastChannel);
         channels.add(channel);
-        channel.lease(Method.TX_OPEN, client.id());
+        channel.lease(Reply.of(feed::opened, feed::end));
         return channel;
     }
 

@@ -75,10 +75,9 @@ class ConsumerFailoverTest {
             leader.ask(() -> {
                 new Settlements(leader.consumers, TrafficObserver.NONE)
                         .settle(
-                                leader.session,
-                                settle,
                                 member,
-                                settle(delivery, verdict).setChannel(channel).build());
+                                settle(delivery, verdict).setChannel(channel).build(),
+                                leader.session.reply(settle));
                 return true;
             });
             cluster.until("settled", () -> leader.session.answered(settle));
@@ -253,10 +252,9 @@ class ConsumerFailoverTest {
         holding.leader.ask(() -> {
             new Settlements(holding.leader.consumers, TrafficObserver.NONE)
                     .settle(
-                            holding.leader.session,
-                            settle,
                             holding.member,
-                            settle(delivery, Verdict.ACK).setChannel(holding.channel).build());
+                            settle(delivery, Verdict.ACK).setChannel(holding.channel).build(),
+                            holding.leader.session.reply(settle));
             return true;
         });
         return settle;

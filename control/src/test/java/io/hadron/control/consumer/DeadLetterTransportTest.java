@@ -86,7 +86,7 @@ class DeadLetterTransportTest {
                             .build();
             source.on(() ->
                     new Settlements(source.consumers, TrafficObserver.NONE)
-                            .settle(source.session, settle, member, request));
+                            .settle(member, request, source.session.reply(settle)));
             source.until(() -> source.session.answered(settle));
         }
     }

@@ -1,10 +1,10 @@
 package io.hadron.control.consumer;
 
 import com.google.protobuf.MessageLite;
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
-import io.hadron.proto.frame.Method;
+import io.hadron.control.session.Reply;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
 import java.util.ArrayList;
@@ -16,22 +16,64 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A client that reads everything at once and remembers it. */
-public final class FakeSession implements Session {
+public final class FakeSession {
     final Map<Long, MessageLite> answers = new ConcurrentHashMap<>();
     public final Map<Long, Failure> failures = new ConcurrentHashMap<>();
     public final List<MessageLite> pushes = new CopyOnWriteArrayList<>();
     final AtomicInteger endedChannels = new AtomicInteger();
 
-    ClientChannel channel(long id) {
-        return new ClientChannel(this, id, endedChannels::incrementAndGet);
+    <T extends MessageLite> Reply<T> reply(long id) {
+        return Reply.of(
+                value -> {
+                    if (answers.put(id, value) != null) {
+                        throw new IllegalStateException("answered twice: " + id);
+                    }
+                },
+                failure -> failures.put(id, failure));
     }
 
-    @Nullable MessageLite answer(long correlation) {
-        return answers.get(correlation);
+    <A extends MessageLite, P extends MessageLite> Feed<A, P> channel(long id) {
+        return new Feed<>() {
+            @Override
+            public Caller caller() {
+                return new Caller(1, "fake", "nowhere");
+            }
+
+            @Override
+            public void opened(A answer) {
+                reply(id).answer(answer);
+            }
+
+            @Override
+            public void push(P header, List<Payload> batches) {
+                batches.forEach(Payload::release);
+                pushes.add(header);
+            }
+
+            @Override
+            public long pendingBytes() {
+                return 0;
+            }
+
+            @Override
+            public void onWritable(Runnable action) {
+                action.run();
+            }
+
+            @Override
+            public void end(Failure failure) {
+                endedChannels.incrementAndGet();
+                failures.put(id, failure);
+            }
+        };
     }
 
-    boolean answered(long correlation) {
-        return answers.containsKey(correlation) || failures.containsKey(correlation);
+    @Nullable MessageLite answer(long id) {
+        return answers.get(id);
+    }
+
+    boolean answered(long id) {
+        return answers.containsKey(id) || failures.containsKey(id);
     }
 
     List<Delivery> deliveries() {
@@ -46,60 +88,4 @@ public final class FakeSession implements Session {
                 .mapToLong(range -> range.getCount())
                 .sum();
     }
-
-    @Override
-    public long id() {
-        return 1;
-    }
-
-    @Override
-    public String clientName() {
-        return "fake";
-    }
-
-    @Override
-    public String remoteAddress() {
-        return "nowhere";
-    }
-
-    @Override
-    public boolean isOpen() {
-        return true;
-    }
-
-    @Override
-    public void respond(
-            Method method, long correlation, MessageLite header, List<Payload> payload) {
-        payload.forEach(Payload::release);
-        if (answers.put(correlation, header) != null) {
-            throw new IllegalStateException("answered twice: " + correlation);
-        }
-    }
-
-    @Override
-    public void fail(Method method, long correlation, Failure failure) {
-        failures.put(correlation, failure);
-    }
-
-    @Override
-    public void push(long channel, MessageLite header, List<Payload> payload) {
-        payload.forEach(Payload::release);
-        pushes.add(header);
-    }
-
-    @Override
-    public long pendingBytes() {
-        return 0;
-    }
-
-    @Override
-    public void onWritable(Runnable action) {
-        action.run();
-    }
-
-    @Override
-    public void onClose(Runnable action) {}
-
-    @Override
-    public void abort(Failure failure) {}
 }

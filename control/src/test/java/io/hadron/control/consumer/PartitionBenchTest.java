@@ -59,14 +59,13 @@ class PartitionBenchTest {
     }
 
     private static void settle(
-            PartitionBench bench, long member, long correlation, SettleRequest.Builder request) {
+            PartitionBench bench, long member, long id, SettleRequest.Builder request) {
         bench.on(() ->
                 new Settlements(bench.consumers, TrafficObserver.NONE)
                         .settle(
-                                bench.session,
-                                correlation,
                                 member,
-                                request.setChannel(CHANNEL).build()));
+                                request.setChannel(CHANNEL).build(),
+                                bench.session.reply(id)));
     }
 
     /** A member to which five messages were delivered. */

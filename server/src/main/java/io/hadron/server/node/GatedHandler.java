@@ -1,7 +1,6 @@
 package io.hadron.server.node;
 
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
@@ -9,6 +8,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
+import io.hadron.server.session.Session;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -51,7 +51,7 @@ record Backlogs(
                     questions.add(
                             ShardCalls.ask(
                                     consumers.partition().shard(),
-                                    reply -> reply.value(PartitionBacklog.of(consumers))));
+                                    reply -> reply.answer(PartitionBacklog.of(consumers))));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.hadron.server.request;
 
-import io.hadron.control.session.ClientChannel;
+import com.google.protobuf.MessageLite;
+import io.hadron.control.session.Feed;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
 import io.hadron.server.session.Request;
@@ -31,7 +32,8 @@ final class Channels {
      *
      * @throws RequestFailure if the session has too many channels, or the number is in use
      */
-    ClientChannel open(Request request, Channel channel) throws RequestFailure {
+    <A extends MessageLite, P extends MessageLite> Feed<A, P> open(Request request, Channel channel)
+            throws RequestFailure {
         if (isFull()) {
             throw new RequestFailure(
                     ErrorCode.TOO_MANY_CHANNELS, "a connection may have " + MAX + " channels");
@@ -42,7 +44,12 @@ final class Channels {
                     "correlation " + request.correlation() + " names an open channel");
         }
         long id = request.correlation();
-        return new ClientChannel(request.session(), id, () -> remove(id));
+        return new FrameFeed<>(
+                request.session().caller(),
+                request.session(),
+                request.method(),
+                id,
+                () -> remove(id));
     }
 
     boolean isFull() {

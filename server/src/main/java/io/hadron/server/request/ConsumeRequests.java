@@ -3,9 +3,9 @@ package io.hadron.server.request;
 import io.hadron.control.consumer.ChannelTable;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.Settlements;
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
@@ -16,10 +16,14 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.SettleRequest;
+import io.hadron.proto.wire.SettleResponse;
 import io.hadron.proto.wire.SubscribeRequest;
+import io.hadron.proto.wire.Subscribed;
 import io.hadron.server.session.Request;
+import io.hadron.server.session.Session;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -65,18 +69,18 @@ final class ConsumeRequests {
                     "a member's name has at most " + MAX_MEMBER_NAME + " characters");
         }
         Member member = new Member(consumers);
-        ClientChannel channel = channels.open(request, member);
+        Feed<Subscribed, Delivery> feed = channels.open(request, member);
         String name =
                 header.getMember().isEmpty() ? request.session().clientName() : header.getMember();
         partition
                 .shard()
                 .execute(() -> {
                     if (!consumers.isLeading()) {
-                        channel.fail(Method.SUBSCRIBE, consumers.notLeading());
+                        feed.end(consumers.notLeading());
                         return;
                     }
                     member.open(
-                            channel,
+                            feed,
                             group,
                             new ChannelTable.Joining(
                                     name,
@@ -144,9 +148,9 @@ final class ConsumeRequests {
             this.consumers = consumers;
         }
 
-        void open(ClientChannel channel, GroupInfo group, ChannelTable.Joining joining) {
+        void open(Feed<Subscribed, Delivery> feed, GroupInfo group, ChannelTable.Joining joining) {
             if (!closed) {
-                number = consumers.channels().open(channel, group.id(), joining);
+                number = consumers.channels().open(feed, group.id(), joining);
             }
         }
 
@@ -178,17 +182,16 @@ final class ConsumeRequests {
                     ErrorCode.UNKNOWN_CHANNEL,
                     "this connection has no delivery channel " + header.getChannel());
         }
-        Session session = request.session();
-        long correlation = request.correlation();
+        Reply<SettleResponse> reply = new FrameReply<>(request);
         member.consumers
                 .partition()
                 .shard()
                 .execute(() -> {
                     if (member.consumers.isLeading()) {
                         new Settlements(member.consumers, traffic)
-                                .settle(session, correlation, member.number, header);
+                                .settle(member.number, header, reply);
                     } else {
-                        session.fail(Method.SETTLE, correlation, member.consumers.notLeading());
+                        reply.fail(member.consumers.notLeading());
                     }
                 });
     }

@@ -1,7 +1,6 @@
 package io.hadron.server.request;
 
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
@@ -11,6 +10,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
+import io.hadron.server.session.Session;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

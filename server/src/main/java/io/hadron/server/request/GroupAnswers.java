@@ -8,6 +8,7 @@ import io.hadron.control.consumer.GroupSeek;
 import io.hadron.control.consumer.TrimWarnings;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.ConsumerInput;
@@ -110,31 +111,30 @@ final class GroupAnswers {
                                             !request.getDropDelayed(),
                                             report -> {
                                                 reports.add(report);
-                                                reply.value(true);
+                                                reply.answer(true);
                                             },
-                                            reply::failure);
+                                            reply::fail);
                             ReadRequests.resolve(consumers.partition(), start, seek::to);
                         });
         return moved.toBuilder().addAllSeeks(reports).build();
     }
 
-    private static BiConsumer<ConsumerController, ShardCalls.Reply<Boolean>> step(
-            ConsumerInput input) {
+    private static BiConsumer<ConsumerController, Reply<Boolean>> step(ConsumerInput input) {
         return (consumers, reply) ->
-                GroupOperations.change(consumers, input, reply::value, reply::failure);
+                GroupOperations.change(consumers, input, reply::answer, reply::fail);
     }
 
     ExplainResponse explain(ExplainRequest request) throws RequestFailure, InterruptedException {
         Part part = part(request.getGroup(), request.getConsumerGroup());
         return part.ask(reply ->
-                new Explanations(part.consumers(), part.group(), reply::failure)
-                        .explain(request.getOffset(), reply::value));
+                new Explanations(part.consumers(), part.group(), reply::fail)
+                        .explain(request.getOffset(), reply::answer));
     }
 
     DelayedResponse delayed(DelayedRequest request) throws RequestFailure, InterruptedException {
         Part part = part(request.getGroup(), request.getConsumerGroup());
         return part.ask(
-                reply -> part.delayed(reply).list(Math.max(0, request.getOffset()), reply::value));
+                reply -> part.delayed(reply).list(Math.max(0, request.getOffset()), reply::answer));
     }
 
     DelayedResponse cancel(DelayedRequest request) throws RequestFailure, InterruptedException {
@@ -143,18 +143,17 @@ final class GroupAnswers {
                 part.delayed(reply)
                         .cancel(
                                 request.getOffset(),
-                                () -> reply.value(DelayedResponse.getDefaultInstance())));
+                                () -> reply.answer(DelayedResponse.getDefaultInstance())));
     }
 
     /** A group on one partition. */
     private record Part(GroupInfo group, ConsumerController consumers) {
-        <T> T ask(Consumer<ShardCalls.Reply<T>> question)
-                throws RequestFailure, InterruptedException {
+        <T> T ask(Consumer<Reply<T>> question) throws RequestFailure, InterruptedException {
             return ShardCalls.await(ShardCalls.ask(consumers.partition().shard(), question));
         }
 
-        DelayedMessages delayed(ShardCalls.Reply<?> reply) {
-            return new DelayedMessages(consumers, group.id(), reply::failure);
+        DelayedMessages delayed(Reply<?> reply) {
+            return new DelayedMessages(consumers, group.id(), reply::fail);
         }
     }
 
@@ -192,10 +191,10 @@ final class GroupAnswers {
                                 partition.trim(
                                         before,
                                         mark ->
-                                                reply.value(
+                                                reply.answer(
                                                         trimmed(partition, before, earlier, mark)));
                             } else {
-                                reply.failure(partition.notServing());
+                                reply.fail(partition.notServing());
                             }
                         }));
     }
@@ -241,7 +240,7 @@ final class GroupAnswers {
     private GroupListResponse change(
             GroupInfo group,
             int onlyPartition,
-            BiConsumer<ConsumerController, ShardCalls.Reply<Boolean>> action)
+            BiConsumer<ConsumerController, Reply<Boolean>> action)
             throws RequestFailure, InterruptedException {
         GroupRound<Boolean> done = rounds.onEach(group, onlyPartition, action);
         for (Failure failure : done.failures().values()) {
@@ -261,7 +260,7 @@ final class GroupAnswers {
                         -1,
                         (consumers, reply) ->
                                 GroupOperations.figures(
-                                        consumers, group, reply::value, reply::failure));
+                                        consumers, group, reply::answer, reply::fail));
         return GroupWire.info(
                 group, metadata.get().stream(group.streamId()), figures.without(without));
     }

@@ -4,6 +4,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.node.KnownLeaders;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
@@ -42,9 +43,7 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
          * @throws RequestFailure if there is no such partition
          */
         <T> GroupRound<T> onEach(
-                GroupInfo group,
-                int onlyPartition,
-                BiConsumer<ConsumerController, ShardCalls.Reply<T>> action)
+                GroupInfo group, int onlyPartition, BiConsumer<ConsumerController, Reply<T>> action)
                 throws RequestFailure, InterruptedException {
             Map<Integer, CompletableFuture<T>> questions = new TreeMap<>();
             for (ControlGroup controller :
@@ -69,8 +68,7 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
         }
 
         private <T> CompletableFuture<T> ask(
-                ControlGroup controller,
-                BiConsumer<ConsumerController, ShardCalls.Reply<T>> action) {
+                ControlGroup controller, BiConsumer<ConsumerController, Reply<T>> action) {
             StreamController partition =
                     partitions.partition(controller.stream(), controller.partition());
             ConsumerController consumers =
@@ -95,7 +93,7 @@ record GroupRound<T>(Map<Integer, T> answers, Map<Integer, Failure> failures) {
                         if (consumers.isLeading()) {
                             action.accept(consumers, reply);
                         } else {
-                            reply.failure(
+                            reply.fail(
                                     Failures.of(
                                             ErrorCode.UNAVAILABLE,
                                             partition.place() + " is starting"));

@@ -1,8 +1,6 @@
 package io.hadron.server.request;
 
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
@@ -15,6 +13,7 @@ import io.hadron.proto.wire.PartitionInfo;
 import io.hadron.proto.wire.StreamInfo;
 import io.hadron.proto.wire.WatchRequest;
 import io.hadron.server.session.Request;
+import io.hadron.server.session.Session;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -36,7 +35,8 @@ final class MetadataWatches {
 
     /** One stream, in the state that its watchers know. */
     private static final class WatchedStream {
-        private final Set<ClientChannel> watchers = new LinkedHashSet<>();
+        private final Set<FrameFeed<MetadataResponse, MetadataResponse>> watchers =
+                new LinkedHashSet<>();
         private final Map<Integer, PartitionInfo> partitions = new HashMap<>();
         private long streamId;
         private StreamInfo settings = StreamInfo.getDefaultInstance();
@@ -96,8 +96,7 @@ final class MetadataWatches {
             streams.values().stream()
                     .flatMap(watched -> watched.watchers.stream())
                     .forEach(watcher ->
-                            watcher.fail(
-                                    Method.WATCH_METADATA,
+                            watcher.end(
                                     Failures.of(
                                             ErrorCode.UNAVAILABLE,
                                             "this node reaches no majority of the cluster, so it does not know the leaders; ask"
@@ -122,7 +121,13 @@ final class MetadataWatches {
 
     /** Answers with the stream's state, and begins to push its changes. */
     private void open(Session session, long id, String stream, Channels channels) {
-        ClientChannel watcher = new ClientChannel(session, id, () -> channels.remove(id));
+        FrameFeed<MetadataResponse, MetadataResponse> watcher =
+                new FrameFeed<>(
+                        session.caller(),
+                        session,
+                        Method.WATCH_METADATA,
+                        id,
+                        () -> channels.remove(id));
         if (!channels.add(id, new WatchChannel(stream, watcher))) {
             session.fail(
                     Method.WATCH_METADATA,
@@ -134,7 +139,7 @@ final class MetadataWatches {
             // A stream that this node does not know may be new.
             cluster.sureMetadata(MetadataRequest.newBuilder().addStreams(stream).build());
         } catch (RequestFailure e) {
-            watcher.fail(Method.WATCH_METADATA, e.failure());
+            watcher.end(e.failure());
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -147,7 +152,7 @@ final class MetadataWatches {
             MetadataView view = cluster.current();
             tellAll(view);
             MetadataResponse response = ask(view, stream);
-            session.respond(Method.WATCH_METADATA, id, response, List.of());
+            watcher.opened(response);
             if (response.getStreamsCount() == 0) {
                 channels.remove(id);
                 return;
@@ -193,7 +198,7 @@ final class MetadataWatches {
             nodes = response.getNodesList();
             if (response.getStreamsCount() == 0) {
                 watched.watchers.forEach(watcher -> {
-                    watcher.session().push(watcher.id(), response, List.of());
+                    watcher.push(response, List.of());
                     watcher.ended().run();
                 });
                 all.remove();
@@ -211,21 +216,20 @@ final class MetadataWatches {
 
     private static void push(WatchedStream watched, MetadataResponse news) {
         watched.watchers.removeIf(watcher -> {
-            boolean slow = watcher.session().pendingBytes() > MAX_PENDING_BYTES;
+            boolean slow = watcher.pendingBytes() > MAX_PENDING_BYTES;
             if (slow) {
-                watcher.fail(
-                        Method.WATCH_METADATA,
+                watcher.end(
                         Failures.of(
                                 ErrorCode.OVERLOADED,
                                 "the client does not read fast enough on this connection"));
             } else {
-                watcher.session().push(watcher.id(), news, List.of());
+                watcher.push(news, List.of());
             }
             return slow;
         });
     }
 
-    private void forget(String stream, ClientChannel watcher) {
+    private void forget(String stream, FrameFeed<MetadataResponse, MetadataResponse> watcher) {
         lock.lock();
         try {
             WatchedStream watched = streams.get(stream);
@@ -240,9 +244,9 @@ final class MetadataWatches {
     /** One client's watch of one stream. */
     private final class WatchChannel implements Channels.Channel {
         private final String stream;
-        private final ClientChannel watcher;
+        private final FrameFeed<MetadataResponse, MetadataResponse> watcher;
 
-        private WatchChannel(String stream, ClientChannel watcher) {
+        private WatchChannel(String stream, FrameFeed<MetadataResponse, MetadataResponse> watcher) {
             this.stream = stream;
             this.watcher = watcher;
         }

@@ -45,7 +45,7 @@ final class PartitionAnswers {
                             : ShardCalls.ask(
                                     partition.shard(),
                                     reply ->
-                                            reply.value(
+                                            reply.answer(
                                                     complete(
                                                             status,
                                                             partition,

@@ -6,9 +6,9 @@ import io.hadron.control.pipeline.PipelineOperations;
 import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.control.pipeline.ReportedOutput;
 import io.hadron.control.pipeline.WorkerChannel;
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
@@ -19,7 +19,6 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.PipelineLimits;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.InstancesRequest;
@@ -32,8 +31,11 @@ import io.hadron.proto.wire.PipelineHead;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.PipelineOrderResponse;
 import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.proto.wire.StageOpened;
+import io.hadron.proto.wire.TaskPush;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.server.session.Request;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -72,12 +74,12 @@ final class PipelineRequests {
                             + " tasks");
         }
         Member member = new Member(controller(header.getAt()));
-        ClientChannel channel = channels.open(request, member);
+        Feed<StageOpened, TaskPush> feed = channels.open(request, member);
         StageOpenRequest named =
                 header.getWorker().isEmpty()
                         ? header.toBuilder().setWorker(request.session().clientName()).build()
                         : header;
-        member.shard().execute(() -> member.open(channel, named));
+        member.shard().execute(() -> member.open(feed, named));
     }
 
     private ConsumerController controller(PipelineAt at) throws RequestFailure {
@@ -113,24 +115,23 @@ final class PipelineRequests {
             return consumers.partition().shard();
         }
 
-        void open(ClientChannel client, StageOpenRequest request) {
+        void open(Feed<StageOpened, TaskPush> feed, StageOpenRequest request) {
             term = consumers.pipelines();
             if (term == null) {
-                client.fail(Method.STAGE_OPEN, notLeading(consumers));
+                feed.end(notLeading(consumers));
             } else {
-                channel = term.open(client, request);
+                channel = term.open(feed, request);
             }
         }
 
         void report(
-                Session session,
-                long correlation,
                 TaskReportRequest request,
-                List<ReportedOutput> outputs) {
+                List<ReportedOutput> outputs,
+                Reply<TaskReportResponse> reply) {
             if (term == null || channel == null) {
-                session.fail(Method.STAGE_REPORT, correlation, notLeading(consumers));
+                reply.fail(notLeading(consumers));
             } else {
-                term.report(channel, correlation, request, outputs);
+                term.report(channel, request, outputs, reply);
             }
         }
 
@@ -162,9 +163,8 @@ final class PipelineRequests {
                     new ReportedOutput(
                             bytes, checks.flawOfSingle(bytes, PipelineLimits.RECORD_BYTES)));
         }
-        Session session = request.session();
-        long correlation = request.correlation();
-        member.shard().executeHere(() -> member.report(session, correlation, header, outputs));
+        Reply<TaskReportResponse> reply = new FrameReply<>(request);
+        member.shard().executeHere(() -> member.report(header, outputs, reply));
     }
 
     // ------------------------------------------------------------------ operators
@@ -232,25 +232,17 @@ final class PipelineRequests {
     }
 
     private <T extends MessageLite> void ask(
-            Request request,
-            PipelineAt at,
-            BiConsumer<PipelineOperations, PipelineOperations.Reply<T>> question)
+            Request request, PipelineAt at, BiConsumer<PipelineOperations, Reply<T>> question)
             throws RequestFailure {
         ConsumerController consumers = controller(at);
-        Session session = request.session();
-        Method method = request.method();
-        long correlation = request.correlation();
-        PipelineOperations.Reply<T> reply =
-                new PipelineOperations.Reply<>(
-                        answer -> session.respond(method, correlation, answer, List.of()),
-                        failure -> session.fail(method, correlation, failure));
+        Reply<T> reply = new FrameReply<>(request);
         consumers
                 .partition()
                 .shard()
                 .execute(() -> {
                     PipelineTerm term = consumers.pipelines();
                     if (term == null) {
-                        reply.failure().accept(notLeading(consumers));
+                        reply.fail(notLeading(consumers));
                     } else {
                         question.accept(term.operations(), reply);
                     }

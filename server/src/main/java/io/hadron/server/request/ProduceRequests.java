@@ -1,7 +1,7 @@
 package io.hadron.server.request;
 
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
@@ -9,13 +9,11 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.IdVerdict;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.server.session.Request;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,31 +68,24 @@ final class ProduceRequests {
                         StreamController.level(header.getAcks()),
                         Math.clamp(timeout, 1, MAX_TIMEOUT_MS),
                         new ProduceResponder(
-                                request.session(),
-                                request.correlation(),
-                                batch,
-                                received,
-                                header.getKnowsIds()),
+                                new FrameReply<>(request), batch, received, header.getKnowsIds()),
                         request::release);
         partition.shard().executeHere(() -> partition.produce(call));
     }
 
     private final class ProduceResponder implements ProduceAnswer {
-        private final Session session;
-        private final long correlation;
+        private final Reply<ProduceResponse> reply;
         private final BatchInfo batch;
         private final long receivedNanos;
         private final boolean knowsIds;
 
         private ProduceResponder(
-                Session session,
-                long correlation,
+                Reply<ProduceResponse> reply,
                 BatchInfo batch,
                 long receivedNanos,
                 boolean knowsIds) {
             this.knowsIds = knowsIds;
-            this.session = session;
-            this.correlation = correlation;
+            this.reply = reply;
             this.batch = batch;
             this.receivedNanos = receivedNanos;
         }
@@ -105,15 +96,12 @@ final class ProduceRequests {
                 traffic.duplicate();
             }
             traffic.produced(batch.count(), batch.sizeBytes(), System.nanoTime() - receivedNanos);
-            session.respond(
-                    Method.PRODUCE,
-                    correlation,
+            reply.answer(
                     ProduceResponse.newBuilder()
                             .setBaseOffset(baseOffset)
                             .setTerm(term)
                             .setDuplicate(duplicate)
-                            .build(),
-                    List.of());
+                            .build());
         }
 
         @Override
@@ -122,13 +110,10 @@ final class ProduceRequests {
                 if (failure.getIdsList().stream().anyMatch(IdVerdict::hasStoredAt)) {
                     traffic.duplicate();
                 }
-                session.respond(
-                        Method.PRODUCE,
-                        correlation,
-                        ProduceResponse.newBuilder().addAllLeftOut(failure.getIdsList()).build(),
-                        List.of());
+                reply.answer(
+                        ProduceResponse.newBuilder().addAllLeftOut(failure.getIdsList()).build());
             } else {
-                session.fail(Method.PRODUCE, correlation, failure);
+                reply.fail(failure);
             }
         }
     }

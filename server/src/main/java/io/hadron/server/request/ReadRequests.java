@@ -1,22 +1,22 @@
 package io.hadron.server.request;
 
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.FetchCall;
 import io.hadron.control.stream.ReadChannel;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.FetchRequest;
 import io.hadron.proto.wire.OffsetRequest;
 import io.hadron.proto.wire.OffsetResponse;
 import io.hadron.proto.wire.ReadOpenRequest;
+import io.hadron.proto.wire.ReadOpened;
+import io.hadron.proto.wire.ReadPush;
 import io.hadron.proto.wire.Start;
 import io.hadron.server.session.Request;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,35 +25,31 @@ record ReadRequests(PartitionLookup lookup) {
     void fetch(Request request) throws RequestFailure, FrameException {
         FetchRequest header = request.header(FetchRequest.parser());
         StreamController partition = lookup.partition(header.getGroup());
-        FetchCall call = new FetchCall(partition, request.session(), request.correlation(), header);
+        FetchCall call = new FetchCall(partition, header, new FrameReply<>(request));
         partition.shard().execute(call::start);
     }
 
     void offset(Request request) throws RequestFailure, FrameException {
         OffsetRequest header = request.header(OffsetRequest.parser());
         StreamController partition = lookup.partition(header.getGroup());
-        Session session = request.session();
-        long correlation = request.correlation();
+        Reply<OffsetResponse> reply = new FrameReply<>(request);
         partition
                 .shard()
                 .execute(() -> {
                     if (!partition.isServing()) {
-                        session.fail(Method.OFFSET, correlation, partition.notServing());
+                        reply.fail(partition.notServing());
                         return;
                     }
                     resolve(
                             partition,
                             header.getStart(),
                             offset ->
-                                    session.respond(
-                                            Method.OFFSET,
-                                            correlation,
+                                    reply.answer(
                                             OffsetResponse.newBuilder()
                                                     .setOffset(offset)
                                                     .setLowMark(partition.log().lowMark())
                                                     .setCommittedEnd(partition.log().committedEnd())
-                                                    .build(),
-                                            List.of()));
+                                                    .build()));
                 });
     }
 
@@ -71,13 +67,13 @@ record ReadRequests(PartitionLookup lookup) {
         ReadOpenRequest header = request.header(ReadOpenRequest.parser());
         StreamController partition = lookup.partition(header.getGroup());
         Reader reader = new Reader(partition);
-        ClientChannel channel = channels.open(request, reader);
-        reader.client = channel;
+        Feed<ReadOpened, ReadPush> feed = channels.open(request, reader);
+        reader.feed = feed;
         partition
                 .shard()
                 .execute(() -> {
                     if (!partition.isServing()) {
-                        channel.fail(Method.READ_OPEN, partition.notServing());
+                        feed.end(partition.notServing());
                         return;
                     }
                     long credit = Integer.toUnsignedLong(header.getCreditBytes());
@@ -86,7 +82,7 @@ record ReadRequests(PartitionLookup lookup) {
                             header.getStart(),
                             from ->
                                     reader.open(
-                                            new ReadChannel(partition, channel, from, credit)
+                                            new ReadChannel(partition, feed, from, credit)
                                                     .skipsUndecided(header.getSkipUndecided())));
                 });
     }
@@ -96,7 +92,7 @@ record ReadRequests(PartitionLookup lookup) {
         private final StreamController partition;
         private boolean closed;
         private long earlyCredit;
-        private @Nullable ClientChannel client;
+        private @Nullable Feed<ReadOpened, ReadPush> feed;
         private @Nullable ReadChannel channel;
 
         private Reader(StreamController partition) {
@@ -133,9 +129,8 @@ record ReadRequests(PartitionLookup lookup) {
                         closed = true;
                         if (channel != null) {
                             channel.close();
-                        } else if (client != null && !lost) { // the open request still waits
-                            client.fail(
-                                    Method.READ_OPEN,
+                        } else if (feed != null && !lost) { // the open request still waits
+                            feed.end(
                                     Failures.of(
                                             ErrorCode.UNKNOWN_CHANNEL,
                                             "closed before it was open"));

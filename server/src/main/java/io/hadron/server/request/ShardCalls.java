@@ -1,8 +1,8 @@
 package io.hadron.server.request;
 
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.wire.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,24 +17,15 @@ final class ShardCalls {
 
     private ShardCalls() {}
 
-    /** Takes a shard's answer: a value or a failure. */
-    static final class Reply<T> {
-        private final CompletableFuture<T> future = new CompletableFuture<>();
-
-        void value(T value) {
-            future.complete(value);
-        }
-
-        void failure(Failure failure) {
-            future.completeExceptionally(new RequestFailure(failure));
-        }
-    }
-
     /** Runs the action on the shard. It answers through the reply, now or later. */
     static <T> CompletableFuture<T> ask(Shard shard, Consumer<Reply<T>> action) {
-        Reply<T> reply = new Reply<>();
+        CompletableFuture<T> future = new CompletableFuture<>();
+        Reply<T> reply =
+                Reply.of(
+                        future::complete,
+                        failure -> future.completeExceptionally(new RequestFailure(failure)));
         shard.execute(() -> action.accept(reply));
-        return reply.future;
+        return future;
     }
 
     /** Waits for all answers. Throws the first failure. */

@@ -1,7 +1,8 @@
 package io.hadron.server.request;
 
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
@@ -10,7 +11,6 @@ import io.hadron.proto.TopicNames;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.frame.FrameException;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.TopicAskRequest;
 import io.hadron.proto.wire.TopicDone;
@@ -86,16 +86,8 @@ final class TopicRequests {
             checkName(topics.get(i), false);
             batches.add(new Published(topics.get(i), checked(payload.get(i), Integer.MAX_VALUE)));
         }
-        Session session = request.session();
-        long correlation = request.correlation();
-        router.publish(
-                batches,
-                () ->
-                        session.respond(
-                                Method.TOPIC_PUBLISH,
-                                correlation,
-                                TopicDone.getDefaultInstance(),
-                                List.of()));
+        Reply<TopicDone> reply = new FrameReply<>(request);
+        router.publish(batches, () -> reply.answer(TopicDone.getDefaultInstance()));
     }
 
     void ask(Request request) throws RequestFailure, FrameException {
@@ -104,10 +96,9 @@ final class TopicRequests {
         Published question =
                 new Published(header.getTopic(), checked(SingleRecords.copy(request.payload()), 1));
         router.ask(
-                request.session(),
-                request.correlation(),
                 question,
-                Math.clamp(Integer.toUnsignedLong(header.getTimeoutMs()), 1, MAX_TIMEOUT_MS));
+                Math.clamp(Integer.toUnsignedLong(header.getTimeoutMs()), 1, MAX_TIMEOUT_MS),
+                new FrameReply<>(request));
     }
 
     void reply(Request request) throws RequestFailure, FrameException {
@@ -115,28 +106,22 @@ final class TopicRequests {
         String error =
                 header.getError().substring(0, Math.min(header.getError().length(), MAX_ERROR));
         ByteBuffer record = SingleRecords.copy(request.payload());
-        Session session = request.session();
-        long correlation = request.correlation();
+        Caller caller = request.session().caller();
+        Reply<TopicDone> reply = new FrameReply<>(request);
         if (header.getReturned()) {
-            router.returned(session, header.getToken());
-            session.respond(
-                    Method.TOPIC_REPLY, correlation, TopicDone.getDefaultInstance(), List.of());
+            router.returned(caller, header.getToken());
+            reply.answer(TopicDone.getDefaultInstance());
             return;
         }
         try {
             router.reply(
-                    session,
+                    caller,
                     header.getToken(),
                     error.isEmpty() ? checked(record, 1) : record,
                     error,
-                    () ->
-                            session.respond(
-                                    Method.TOPIC_REPLY,
-                                    correlation,
-                                    TopicDone.getDefaultInstance(),
-                                    List.of()));
+                    () -> reply.answer(TopicDone.getDefaultInstance()));
         } catch (RequestFailure e) {
-            router.reply(session, header.getToken(), record, e.failure().getMessage(), () -> {});
+            router.reply(caller, header.getToken(), record, e.failure().getMessage(), () -> {});
             throw e;
         }
     }

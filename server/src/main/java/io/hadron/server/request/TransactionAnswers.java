@@ -1,6 +1,7 @@
 package io.hadron.server.request;
 
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.control.transaction.TransactionDesk;
 import io.hadron.core.cluster.MetadataCommand;
@@ -60,13 +61,12 @@ record TransactionAnswers(
 
     TxListResponse list(TxListRequest request) throws RequestFailure, InterruptedException {
         return ask(
-                lookup.transactions(request.getGroup()), (desk, reply) -> reply.value(desk.list()));
+                lookup.transactions(request.getGroup()),
+                (desk, reply) -> reply.answer(desk.list()));
     }
 
     TxInfo describe(TxQuestion question) throws RequestFailure, InterruptedException {
-        return ask(
-                controllerOf(question),
-                (desk, reply) -> desk.describe(question.getId(), reply::value, reply::failure));
+        return ask(controllerOf(question), (desk, reply) -> desk.describe(question.getId(), reply));
     }
 
     TxInfo status(TxQuestion question) throws RequestFailure, InterruptedException {
@@ -94,8 +94,7 @@ record TransactionAnswers(
     private TxInfo settle(TxQuestion question, String why)
             throws RequestFailure, InterruptedException {
         return ask(
-                controllerOf(question),
-                (desk, reply) -> desk.settle(question.getId(), why, reply::value, reply::failure));
+                controllerOf(question), (desk, reply) -> desk.settle(question.getId(), why, reply));
     }
 
     private TransactionController controllerOf(TxQuestion question) throws RequestFailure {
@@ -111,8 +110,7 @@ record TransactionAnswers(
     }
 
     private static <T> T ask(
-            TransactionController controller,
-            BiConsumer<TransactionDesk, ShardCalls.Reply<T>> question)
+            TransactionController controller, BiConsumer<TransactionDesk, Reply<T>> question)
             throws RequestFailure, InterruptedException {
         return ShardCalls.await(
                 ShardCalls.<T>ask(
@@ -120,7 +118,7 @@ record TransactionAnswers(
                         reply -> {
                             TransactionDesk desk = controller.desk();
                             if (desk == null) {
-                                reply.failure(controller.partition().notServing());
+                                reply.fail(controller.partition().notServing());
                             } else {
                                 question.accept(desk, reply);
                             }

@@ -1,7 +1,7 @@
 package io.hadron.server.request;
 
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.transaction.TransactionCall;
@@ -10,10 +10,11 @@ import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TxBatch;
+import io.hadron.proto.wire.TxEnded;
+import io.hadron.proto.wire.TxLease;
 import io.hadron.proto.wire.TxLeaseRequest;
 import io.hadron.proto.wire.TxOpenRequest;
 import io.hadron.proto.wire.TxRequest;
@@ -79,13 +80,13 @@ final class TransactionRequests {
         TransactionController controller =
                 lookup.transactions(request.header(TxOpenRequest.parser()).getGroup());
         OpenChannel open = new OpenChannel(controller.partition().shard());
-        ClientChannel client = channels.open(request, open);
-        open.shard.execute(() -> open.channel = controller.open(client));
+        Feed<TxLease, TxEnded> feed = channels.open(request, open);
+        open.shard.execute(() -> open.channel = controller.open(feed));
     }
 
     void lease(Request request, Channels channels) throws RequestFailure, FrameException {
         find(channels, request.header(TxLeaseRequest.parser()).getChannel())
-                .use(request, channel -> channel.lease(Method.TX_LEASE, request.correlation()));
+                .use(request, channel -> channel.lease(new FrameReply<>(request)));
     }
 
     /** Takes over the request: it is released with its last batch. */
@@ -101,7 +102,8 @@ final class TransactionRequests {
                         request.release();
                     }
                 };
-        TransactionCall call = new TransactionCall(request.correlation(), header, batches, release);
+        TransactionCall call =
+                new TransactionCall(header, batches, new FrameReply<>(request), release);
         open.use(
                 request,
                 channel -> {

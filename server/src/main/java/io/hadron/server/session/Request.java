@@ -3,7 +3,6 @@ package io.hadron.server.session;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 

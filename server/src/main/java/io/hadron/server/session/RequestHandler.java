@@ -1,6 +1,5 @@
 package io.hadron.server.session;
 
-import io.hadron.control.session.Session;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.hadron.server.topic;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Caller;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.peer.TopicAnswer;
@@ -123,12 +123,12 @@ final class Questions {
      *
      * @param confirmation runs before the next {@link #expire} ends
      */
-    void reply(Session from, long token, ByteBuffer record, String error, Runnable confirmation) {
+    void reply(Caller from, long token, ByteBuffer record, String error, Runnable confirmation) {
         Open asked = open.get(token);
         Subscriber responder = asked == null ? null : asked.at.local();
         if (asked != null
                 && responder != null
-                && responder.session().id() == from.id()
+                && responder.caller().equals(from)
                 && open.remove(token) != null) {
             if (error.isEmpty()) {
                 asked.asker.replied(record);
@@ -145,10 +145,10 @@ final class Questions {
     }
 
     /** Fails a request that no handler has seen, with an error that makes its client ask again. */
-    void returned(Session from, long token) {
+    void returned(Caller from, long token) {
         Open asked = open.get(token);
         Subscriber responder = asked == null ? null : asked.at.local();
-        if (asked != null && responder != null && responder.session().id() == from.id()) {
+        if (asked != null && responder != null && responder.caller().equals(from)) {
             fail(token, ErrorCode.UNAVAILABLE, "the responder of " + asked.topic + " is closing");
         }
     }

@@ -1,9 +1,10 @@
 package io.hadron.server.topic;
 
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
+import io.hadron.proto.wire.TopicDone;
 import io.hadron.proto.wire.TopicPush;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class Subscriber {
 
     final Interest.Key key;
 
-    private final ClientChannel channel;
+    private final Feed<TopicDone, TopicPush> feed;
     private final LongAdder droppedInAll;
     private long credit = WINDOW_BYTES;
     private long dropped;
@@ -28,9 +29,9 @@ public final class Subscriber {
     private volatile boolean closed;
     private volatile boolean leaving;
 
-    Subscriber(Interest.Key key, ClientChannel channel, LongAdder droppedInAll) {
+    Subscriber(Interest.Key key, Feed<TopicDone, TopicPush> feed, LongAdder droppedInAll) {
         this.key = key;
-        this.channel = channel;
+        this.feed = feed;
         this.droppedInAll = droppedInAll;
     }
 
@@ -51,8 +52,8 @@ public final class Subscriber {
         return closed;
     }
 
-    Session session() {
-        return channel.session();
+    Caller caller() {
+        return feed.caller();
     }
 
     /**
@@ -64,7 +65,7 @@ public final class Subscriber {
         }
         TopicPush.Builder header = TopicPush.newBuilder().setDropped(dropped);
         List<Payload> payload = new ArrayList<>(batches.size());
-        boolean room = channel.session().pendingBytes() < WINDOW_BYTES;
+        boolean room = feed.pendingBytes() < WINDOW_BYTES;
         long lost = 0;
         for (Published batch : batches) {
             room &= credit >= batch.records().remaining();
@@ -78,7 +79,7 @@ public final class Subscriber {
         }
         if (!payload.isEmpty()) {
             dropped = 0;
-            channel.session().push(channel.id(), header.build(), payload);
+            feed.push(header.build(), payload);
         }
         dropped += lost;
         droppedInAll.add(lost);
@@ -100,20 +101,18 @@ public final class Subscriber {
     synchronized boolean ask(long token, Published request, int timeoutMs) {
         if (leaving
                 || credit < request.records().remaining()
-                || channel.session().pendingBytes() >= WINDOW_BYTES) {
+                || feed.pendingBytes() >= WINDOW_BYTES) {
             return false;
         }
         credit -= request.records().remaining();
         confirm(null);
-        channel.session()
-                .push(
-                        channel.id(),
-                        TopicPush.newBuilder()
-                                .addTopics(request.topic())
-                                .setToken(token)
-                                .setTimeoutMs(timeoutMs)
-                                .build(),
-                        List.of(new HeapPayload(request.records())));
+        feed.push(
+                TopicPush.newBuilder()
+                        .addTopics(request.topic())
+                        .setToken(token)
+                        .setTimeoutMs(timeoutMs)
+                        .build(),
+                List.of(new HeapPayload(request.records())));
         return true;
     }
 
@@ -124,11 +123,8 @@ public final class Subscriber {
     public synchronized void grant(long bytes) {
         credit = Math.min(WINDOW_BYTES, credit + bytes);
         if (dropped > 0) {
-            channel.session()
-                    .push(
-                            channel.id(),
-                            TopicPush.newBuilder().setDropped(dropped).build(),
-                            List.of());
+            feed.push(TopicPush.newBuilder().setDropped(dropped).build(), List.of());
+
             dropped = 0;
         }
     }

@@ -1,16 +1,17 @@
 package io.hadron.server.topic;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.HeapPayload;
-import io.hadron.control.session.Session;
+import io.hadron.control.session.Reply;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchView;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.TopicDone;
 import io.hadron.proto.wire.TopicOpenRequest;
+import io.hadron.proto.wire.TopicPush;
 import io.hadron.proto.wire.peer.TopicBatch;
 import io.hadron.proto.wire.peer.TopicInterest;
 import io.hadron.proto.wire.peer.TopicNews;
@@ -63,23 +64,18 @@ public final class TopicRouter {
     }
 
     /** Opens a subscription, and answers its request when all connected nodes know it. */
-    public Subscriber subscribe(ClientChannel channel, TopicOpenRequest request) {
+    public Subscriber subscribe(Feed<TopicDone, TopicPush> feed, TopicOpenRequest request) {
         Subscriber subscriber =
                 new Subscriber(
                         new Interest.Key(
                                 request.getPattern(), request.getQueue(), request.getResponds()),
-                        channel,
+                        feed,
                         dropped);
         table.add(
                 subscriber,
                 () -> {
                     if (!subscriber.isClosed()) {
-                        channel.session()
-                                .respond(
-                                        Method.TOPIC_OPEN,
-                                        channel.id(),
-                                        TopicDone.getDefaultInstance(),
-                                        List.of());
+                        feed.opened(TopicDone.getDefaultInstance());
                     }
                 });
         return subscriber;
@@ -112,7 +108,7 @@ public final class TopicRouter {
     }
 
     /** Sends a request to one responder, and answers the client's request with the reply. */
-    public void ask(Session session, long correlation, Published request, int timeoutMs) {
+    public void ask(Published request, int timeoutMs, Reply<TopicDone> reply) {
         questions.ask(
                 request,
                 timeoutMs,
@@ -120,16 +116,13 @@ public final class TopicRouter {
                 new Questions.Asker() {
                     @Override
                     public void replied(ByteBuffer record) {
-                        session.respond(
-                                Method.TOPIC_ASK,
-                                correlation,
-                                TopicDone.getDefaultInstance(),
-                                List.of(new HeapPayload(record)));
+                        reply.answer(
+                                TopicDone.getDefaultInstance(), List.of(new HeapPayload(record)));
                     }
 
                     @Override
                     public void failed(ErrorCode code, String message) {
-                        session.fail(Method.TOPIC_ASK, correlation, Failures.of(code, message));
+                        reply.fail(Failures.of(code, message));
                     }
                 });
     }
@@ -138,12 +131,12 @@ public final class TopicRouter {
      * @param confirmation answers the responder's request, within one tick
      */
     public void reply(
-            Session from, long token, ByteBuffer record, String error, Runnable confirmation) {
+            Caller from, long token, ByteBuffer record, String error, Runnable confirmation) {
         questions.reply(from, token, record, error, confirmation);
     }
 
     /** Takes back a request that a closing responder has not begun. */
-    public void returned(Session from, long token) {
+    public void returned(Caller from, long token) {
         questions.returned(from, token);
     }
 

@@ -3,7 +3,6 @@ package io.hadron.server.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
@@ -11,6 +10,7 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ReadPush;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.session.Request;
+import io.hadron.server.session.Session;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

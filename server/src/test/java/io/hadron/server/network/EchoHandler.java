@@ -2,7 +2,6 @@ package io.hadron.server.network;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Closed;
@@ -11,6 +10,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
+import io.hadron.server.session.Session;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,7 +2,6 @@ package io.hadron.server.session;
 
 import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Payload;
-import io.hadron.control.session.Session;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import java.util.List;

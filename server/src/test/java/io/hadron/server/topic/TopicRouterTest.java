@@ -2,16 +2,20 @@ package io.hadron.server.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.TopicDone;
 import io.hadron.proto.wire.TopicOpenRequest;
-import io.hadron.server.session.RecordingSession;
+import io.hadron.proto.wire.TopicPush;
+import io.hadron.server.session.RecordingFeed;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class TopicRouterTest {
@@ -36,9 +40,9 @@ class TopicRouterTest {
         }
     }
 
-    private static Subscriber join(TopicRouter router, RecordingSession session) {
+    private static Subscriber join(TopicRouter router, RecordingFeed<TopicDone, TopicPush> feed) {
         return router.subscribe(
-                new ClientChannel(session, 1, () -> {}),
+                feed,
                 TopicOpenRequest.newBuilder().setPattern("mails").setQueue("senders").build());
     }
 
@@ -48,9 +52,9 @@ class TopicRouterTest {
         TopicRouter second = routers.getLast();
         first.peerChanged(new NodeId(2), true);
         second.peerChanged(new NodeId(1), true);
-        Subscriber leaving = join(second, new RecordingSession());
+        Subscriber leaving = join(second, new RecordingFeed<>());
         deliver();
-        RecordingSession next = new RecordingSession();
+        RecordingFeed<TopicDone, TopicPush> next = new RecordingFeed<>();
         first.publish(
                 List.of(
                         new Published(
@@ -68,20 +72,19 @@ class TopicRouterTest {
     @Test
     void aRequestFailsAtOnceWhenItsResponderIsLost() {
         TopicRouter router = routers.getFirst();
-        RecordingSession asker = new RecordingSession();
+        CompletableFuture<Failure> failed = new CompletableFuture<>();
         Subscriber responder =
                 router.subscribe(
-                        new ClientChannel(new RecordingSession(), 1, () -> {}),
+                        new RecordingFeed<>(),
                         TopicOpenRequest.newBuilder()
                                 .setPattern("price")
                                 .setResponds(true)
                                 .build());
         router.ask(
-                asker,
-                7,
                 new Published("price", BatchBuilder.single(1, null, null, List.of())),
-                60_000);
+                60_000,
+                Reply.of(_ -> {}, failed::complete));
         router.unsubscribe(responder);
-        assertThat(asker.failures.get(7L).getCode()).isEqualTo(ErrorCode.RESPONDER_LOST.number());
+        assertThat(failed.resultNow().getCode()).isEqualTo(ErrorCode.RESPONDER_LOST.number());
     }
 }

@@ -2,8 +2,8 @@ package io.hadron.simulation;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
-import io.hadron.control.pipeline.PipelineOperations;
 import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -262,7 +262,7 @@ final class PipelineRun {
         term.operations()
                 .figures(
                         at,
-                        new PipelineOperations.Reply<>(
+                        Reply.of(
                                 _ ->
                                         partition
                                                 .shard()

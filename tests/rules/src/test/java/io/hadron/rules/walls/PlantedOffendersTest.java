@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.hadron.cli.planted.OffsetManager;
 import io.hadron.client.planted.NosyClient;
+import io.hadron.control.planted.FramingDriver;
 import io.hadron.control.planted.Impatient;
 import io.hadron.core.consumer.planted.ConsumerPeer;
 import io.hadron.core.consumer.planted.PeerRing;
@@ -58,6 +59,12 @@ class PlantedOffendersTest {
         assertThat(violations("drivers live on their ports", Impatient.class))
                 .anyMatch(line -> line.contains("Impatient." + method + "("))
                 .noneMatch(line -> line.contains("Impatient.name("));
+    }
+
+    @Test
+    void driversKnowNoFrames() {
+        assertThat(violations("frames stay in the native protocol", FramingDriver.class))
+                .anyMatch(line -> line.contains("proto.frame.Method"));
     }
 
     @ParameterizedTest

@@ -161,6 +161,7 @@ final class Walls {
         rules.put("core is deterministic", coreIsDeterministic());
         rules.put("controllers do not see each other", controllersAreApart());
         rules.put("drivers live on their ports", driversLiveOnPorts());
+        rules.put("frames stay in the native protocol", framesStayInTheirProtocol());
         MODULES.forEach(
                 (module, seen) -> rules.put(module + " sees only its own", module(module, seen)));
         MODULES.keySet()
@@ -209,6 +210,17 @@ final class Walls {
                 .resideInAPackage("io.hadron.control..")
                 .should(new EnvironmentCondition())
                 .because("the simulator runs the drivers on threads, clocks and chance of its own")
+                .allowEmptyShould(true);
+    }
+
+    static ArchRule framesStayInTheirProtocol() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage("io.hadron.control..", "io.hadron.server.topic..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.hadron.proto.frame..", "io.hadron.server.session..")
+                .because("every protocol uses the same operations and drivers")
                 .allowEmptyShould(true);
     }
 

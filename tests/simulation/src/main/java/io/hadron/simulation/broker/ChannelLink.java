@@ -4,8 +4,9 @@ import com.google.protobuf.MessageLite;
 import io.hadron.control.consumer.ChannelTable;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.Settlements;
-import io.hadron.control.session.ClientChannel;
+import io.hadron.control.session.Feed;
 import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.IdState;
 import io.hadron.control.stream.ProduceAnswer;
@@ -24,7 +25,6 @@ import io.hadron.core.partition.ids.RecordId;
 import io.hadron.history.Observation;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.batch.ProducerStamp;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.ProduceResponse;
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * A connection with one channel to one partition, for the clients of transactions. Like TCP it
  * keeps the order or breaks.
  */
-public final class ChannelLink extends SimSession {
+public final class ChannelLink {
     /** Gets a response, a push or a {@link Failure}, with the batches of its payload. */
     @FunctionalInterface
     public interface Listener {
@@ -68,7 +68,6 @@ public final class ChannelLink extends SimSession {
     private final Lane toClient;
     private final Lane toBroker;
     private final SimRecords records = new SimRecords();
-    private final ClientChannel channel = new ClientChannel(this, CHANNEL, () -> {});
     private final Map<Long, Listener> listeners = new HashMap<>();
     private final Map<Long, Long> lastOffsets = new HashMap<>();
     private long lastCall = CHANNEL;
@@ -124,15 +123,15 @@ public final class ChannelLink extends SimSession {
     }
 
     void refuse() {
-        fail(Method.CLOSE, CHANNEL, Failure.getDefaultInstance());
+        tell(CHANNEL, Failure.getDefaultInstance(), List.of());
     }
 
     /**
      * Gives the channel to a service of the broker. The action runs when the connection is lost.
      */
-    ClientChannel claim(Runnable lost) {
+    <A extends MessageLite, P extends MessageLite> Feed<A, P> claim(Runnable lost) {
         onLoss = lost;
-        return channel;
+        return new LinkFeed<>();
     }
 
     /** Reads from the offset, or from the low mark if that is higher. */
@@ -146,7 +145,7 @@ public final class ChannelLink extends SimSession {
             ReadChannel reader =
                     new ReadChannel(
                             partition,
-                            channel,
+                            new LinkFeed<>(),
                             Math.max(from, partition.log().lowMark()),
                             Integer.MAX_VALUE);
             onLoss = reader::close;
@@ -169,7 +168,7 @@ public final class ChannelLink extends SimSession {
                     consumers
                             .channels()
                             .open(
-                                    channel,
+                                    new LinkFeed<>(),
                                     consumerGroup,
                                     new ChannelTable.Joining("member", CREDIT, true, false));
             onLoss = () -> consumers.channels().close(member, true);
@@ -177,12 +176,11 @@ public final class ChannelLink extends SimSession {
                     (number, settlement) ->
                             new Settlements(consumers, TrafficObserver.NONE)
                                     .settle(
-                                            this,
-                                            number,
                                             member,
                                             SettleRequest.newBuilder()
                                                     .addSettlements(settlement)
-                                                    .build());
+                                                    .build(),
+                                            reply(number));
             if (mustWait) {
                 onPush = header -> recordOvertaking(consumers.partition(), (Delivery) header);
             }
@@ -286,7 +284,8 @@ public final class ChannelLink extends SimSession {
     public void openTransactions() {
         call(() -> {
             TransactionController controller = broker.partitions().transactions(group);
-            TransactionChannel opened = controller == null ? null : controller.open(channel);
+            TransactionChannel opened =
+                    controller == null ? null : controller.open(new LinkFeed<>());
             transactions = opened;
             if (opened == null) {
                 refuse();
@@ -322,7 +321,12 @@ public final class ChannelLink extends SimSession {
                         }
                     };
             Objects.requireNonNull(transactions)
-                    .handle(new TransactionCall(number, header, batches, release));
+                    .handle(
+                            new TransactionCall(
+                                    header,
+                                    batches,
+                                    reply(number, CrashPoint.BEFORE_TRANSACTION_ANSWER),
+                                    release));
         });
     }
 
@@ -339,44 +343,54 @@ public final class ChannelLink extends SimSession {
         call(() -> {
             TransactionDesk desk = broker.desk(group);
             if (desk != null) {
-                desk.settle(
-                        id,
-                        "asked",
-                        info -> tell(number, info, List.of()),
-                        failure -> tell(number, failure, List.of()));
+                desk.settle(id, "asked", reply(number));
             }
         });
     }
 
-    @Override
-    public void respond(
-            Method method, long correlation, MessageLite header, List<Payload> payload) {
-        if (method == Method.TX) {
-            broker.life().pass(CrashPoint.BEFORE_TRANSACTION_ANSWER);
-        } else if (method == Method.STAGE_REPORT) {
-            broker.life().pass(CrashPoint.BEFORE_SETTLED);
-        }
-        tell(correlation, header, payload);
+    <T extends MessageLite> Reply<T> reply(long number) {
+        return Reply.of(
+                value -> tell(number, value, List.of()),
+                failure -> tell(number, failure, List.of()));
     }
 
-    @Override
-    public void push(long id, MessageLite header, List<Payload> payload) {
-        onPush.accept(header);
-        if (header instanceof TaskPush tasks) {
-            broker.life().pass(CrashPoint.BEFORE_DELIVERY);
-            tell(id, broker.pipelineSabotage().pushed(tasks), payload);
-        } else {
-            tell(id, header, payload);
-        }
+    /** Returns a reply whose process may crash just before it answers. */
+    <T extends MessageLite> Reply<T> reply(long number, CrashPoint point) {
+        Reply<T> reply = reply(number);
+        return Reply.of(
+                value -> {
+                    broker.life().pass(point);
+                    reply.answer(value);
+                },
+                reply::fail);
     }
 
-    @Override
-    public void fail(Method method, long correlation, Failure failure) {
-        tell(correlation, failure, List.of());
+    private final class LinkFeed<A extends MessageLite, P extends MessageLite>
+            extends SimFeed<A, P> {
+        @Override
+        public void opened(A answer) {
+            tell(CHANNEL, answer, List.of());
+        }
+
+        @Override
+        public void push(P header, List<Payload> batches) {
+            onPush.accept(header);
+            if (header instanceof TaskPush tasks) {
+                broker.life().pass(CrashPoint.BEFORE_DELIVERY);
+                tell(CHANNEL, broker.pipelineSabotage().pushed(tasks), batches);
+            } else {
+                tell(CHANNEL, header, batches);
+            }
+        }
+
+        @Override
+        public void end(Failure failure) {
+            tell(CHANNEL, failure, List.of());
+        }
     }
 
     void tell(long number, MessageLite header, List<Payload> payload) {
-        List<ByteBuffer> batches = copies(payload);
+        List<ByteBuffer> batches = SimBuffers.copies(payload);
         toClient.send(() -> {
             heardMs = broker.life().now();
             if (number == CHANNEL && header instanceof Failure) {

@@ -1,15 +1,13 @@
 package io.hadron.simulation.broker;
 
-import com.google.protobuf.MessageLite;
 import io.hadron.control.consumer.ChannelTable;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.Settlements;
-import io.hadron.control.session.ClientChannel;
 import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
 import io.hadron.core.consumer.DeliveryToken;
 import io.hadron.core.model.ObjectId;
 import io.hadron.history.Observation;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.DeliveredRange;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
@@ -35,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The connection of a consumer to one process. While it lasts, frames arrive in order and none is
  * lost.
  */
-public final class MemberLink extends SimSession {
+public final class MemberLink extends SimFeed<Subscribed, Delivery> {
 
     /** The client's side of the connection. */
     public interface Client {
@@ -190,9 +188,7 @@ public final class MemberLink extends SimSession {
         ChannelTable.Joining joining =
                 new ChannelTable.Joining(
                         "member", CREDIT, member.reportsTakes, member.reportsTakes);
-        channelMember =
-                found.channels()
-                        .open(new ClientChannel(this, CHANNEL, () -> {}), member.group, joining);
+        channelMember = found.channels().open(this, member.group, joining);
     }
 
     private void leave() {
@@ -213,32 +209,33 @@ public final class MemberLink extends SimSession {
 
     private void settle(long number, Settlement settlement) {
         if (consumers == null || !consumers.isLeading()) {
-            fail(Method.SETTLE, number, Failure.getDefaultInstance());
+            answer(number, Verified.REFUSED);
             return;
         }
         if (broker.bug() == PlantedBug.CONFIRM_ACKS_EARLY) {
-            respond(Method.SETTLE, number, SettleResponse.getDefaultInstance(), List.of());
+            settled(number, SettleResponse.getDefaultInstance());
         }
         new Settlements(consumers, broker.deliveries())
                 .settle(
-                        this,
-                        number,
                         channelMember,
                         SettleRequest.newBuilder()
                                 .setChannel(CHANNEL)
                                 .addSettlements(settlement)
-                                .build());
+                                .build(),
+                        Reply.of(
+                                response -> settled(number, response),
+                                _ -> answer(number, Verified.REFUSED)));
     }
 
     @Override
-    public void respond(
-            Method method, long correlation, MessageLite header, List<Payload> payload) {
+    public void opened(Subscribed answer) {
         broker.life().pass(CrashPoint.BEFORE_SETTLED);
-        if (header instanceof Subscribed) {
-            toClient.send(client::joined);
-        } else if (header instanceof SettleResponse response) {
-            answer(correlation, response.getCodesCount() == 0 ? Verified.DONE : Verified.STALE);
-        }
+        toClient.send(client::joined);
+    }
+
+    private void settled(long number, SettleResponse response) {
+        broker.life().pass(CrashPoint.BEFORE_SETTLED);
+        answer(number, response.getCodesCount() == 0 ? Verified.DONE : Verified.STALE);
     }
 
     private void answer(long number, Verified answer) {
@@ -251,25 +248,20 @@ public final class MemberLink extends SimSession {
     }
 
     @Override
-    public void fail(Method method, long correlation, Failure failure) {
-        if (method == Method.SUBSCRIBE) {
-            broker.linked(member.group, -1);
-            channelMember = -1;
-            lose();
-        } else {
-            answer(correlation, Verified.REFUSED);
-        }
+    public void end(Failure failure) {
+        broker.linked(member.group, -1);
+        channelMember = -1;
+        lose();
     }
 
     @Override
-    public void push(long channel, MessageLite header, List<Payload> payload) {
+    public void push(Delivery delivery, List<Payload> payload) {
         broker.life().pass(CrashPoint.BEFORE_DELIVERY);
-        Delivery delivery = (Delivery) header;
         List<ByteBuffer> batches = new ArrayList<>();
         if (delivery.getReuseLast() && lastBatch != null) {
             batches.add(lastBatch);
         }
-        batches.addAll(copies(payload));
+        batches.addAll(SimBuffers.copies(payload));
         if (!delivery.getAside()) {
             lastBatch = batches.getLast();
         }

@@ -1,12 +1,11 @@
 package io.hadron.simulation.broker;
 
-import com.google.protobuf.MessageLite;
 import io.hadron.control.consumer.ConsumerController;
-import io.hadron.control.pipeline.PipelineOperations;
 import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.control.pipeline.ReportedOutput;
 import io.hadron.control.pipeline.WorkerChannel;
 import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
@@ -21,6 +20,8 @@ import io.hadron.proto.wire.PipelineOrderResponse;
 import io.hadron.proto.wire.ProduceResponse;
 import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.proto.wire.TaskReportResponse;
+import io.hadron.simulation.world.CrashPoint;
 import io.hadron.simulation.world.Dice;
 import java.util.List;
 import java.util.function.Consumer;
@@ -119,7 +120,8 @@ public final class PipelineLink {
     /** Sends one report, or none as a sign of life, with the values of its outputs. */
     public void report(
             TaskReportRequest request, List<String> values, ChannelLink.Listener answer) {
-        long number = link.expect(answer);
+        Reply<TaskReportResponse> reply =
+                link.reply(link.expect(answer), CrashPoint.BEFORE_SETTLED);
         link.call(() -> {
             PipelineTerm leader = term;
             WorkerChannel from = worker;
@@ -138,7 +140,7 @@ public final class PipelineLink {
                                             null))
                             .toList();
             broker.pipelineSabotage()
-                    .report(outputs, () -> leader.report(from, number, request, outputs));
+                    .report(outputs, () -> leader.report(from, request, outputs, reply));
         });
     }
 
@@ -149,7 +151,7 @@ public final class PipelineLink {
                         answer.accept(response);
                     }
                 });
-        atLeader(leader -> leader.operations().instances(request, reply(number)));
+        atLeader(leader -> leader.operations().instances(request, link.reply(number)));
     }
 
     /** Sends an order. Only a success is answered. */
@@ -160,12 +162,6 @@ public final class PipelineLink {
                         answer.accept(response);
                     }
                 });
-        atLeader(leader -> leader.operations().order(request, "operator", reply(number)));
-    }
-
-    private <T extends MessageLite> PipelineOperations.Reply<T> reply(long number) {
-        return new PipelineOperations.Reply<>(
-                value -> link.tell(number, value, List.of()),
-                failure -> link.tell(number, failure, List.of()));
+        atLeader(leader -> leader.operations().order(request, "operator", link.reply(number)));
     }
 }

@@ -3,6 +3,7 @@ package io.hadron.simulation.broker;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.Payload;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Buffers that are overwritten with garbage after their last release, as memory of a real pool
@@ -87,5 +88,16 @@ final class SimBuffers implements BufferPool {
             memory.check();
             return new Part(memory, content.slice(start, length));
         }
+    }
+
+    /** Copies the bytes of payloads, as a network does, and releases the payloads. */
+    static List<ByteBuffer> copies(List<Payload> payloads) {
+        List<ByteBuffer> copies =
+                payloads.stream()
+                        .map(payload ->
+                                ByteBuffer.allocate(payload.size()).put(payload.bytes()).flip())
+                        .toList();
+        payloads.forEach(Payload::release);
+        return copies;
     }
 }

@@ -1,7 +1,7 @@
 package io.hadron.simulation.broker;
 
-import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.FetchCall;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
@@ -11,7 +11,6 @@ import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.ProducerStamp;
-import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.FetchRequest;
 import io.hadron.proto.wire.FetchResponse;
@@ -237,11 +236,11 @@ public final class StreamDoor {
                         .setMaxBytes(FETCH_BYTES)
                         .setMaxWaitMs(50)
                         .build();
-        FetchCall call = new FetchCall(partition, new Reader(from, reply), 1, request);
+        FetchCall call = new FetchCall(partition, request, new Reader(from, reply));
         broker.shard().execute(call::start);
     }
 
-    private final class Reader extends SimSession {
+    private final class Reader implements Reply<FetchResponse> {
 
         private final long from;
         private final Consumer<@Nullable Page> reply;
@@ -252,15 +251,12 @@ public final class StreamDoor {
         }
 
         @Override
-        public void respond(
-                Method method, long correlation, MessageLite header, List<Payload> payload) {
-            if (header instanceof FetchResponse response) {
-                reply.accept(page(copies(payload), from, response.getLowMark()));
-            }
+        public void answer(FetchResponse response, List<Payload> batches) {
+            reply.accept(page(SimBuffers.copies(batches), from, response.getLowMark()));
         }
 
         @Override
-        public void fail(Method method, long correlation, Failure failure) {
+        public void fail(Failure failure) {
             boolean trimmed =
                     failure.getCode() == ErrorCode.OFFSET_OUT_OF_RANGE.number()
                             && failure.getOffset() > from;

@@ -1,6 +1,8 @@
-package io.hadron.control.session;
+package io.hadron.server.session;
 
 import com.google.protobuf.MessageLite;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import java.util.List;
@@ -18,6 +20,10 @@ public interface Session {
 
     /** Remote address, for logs and `group describe`. */
     String remoteAddress();
+
+    default Caller caller() {
+        return new Caller(id(), clientName(), remoteAddress());
+    }
 
     boolean isOpen();
 

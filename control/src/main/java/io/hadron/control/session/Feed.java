@@ -1,0 +1,34 @@
+package io.hadron.control.session;
+
+import io.hadron.proto.wire.Failure;
+import java.util.List;
+
+/**
+ * The sending side of a client's channel. Thread-safe; the calls of one thread keep their order. No
+ * method blocks.
+ *
+ * @param <A> the answer to the request that opens the channel
+ * @param <P> the header of a push
+ */
+public interface Feed<A, P> {
+
+    Caller caller();
+
+    /** Answers the request that opened the channel. */
+    void opened(A answer);
+
+    /** Sends a push. Takes over one reference of each batch, even if the client has gone. */
+    void push(P header, List<Payload> batches);
+
+    /**
+     * Bytes that wait for the connection's socket. A sender pauses above its own limit, and
+     * continues after {@link #onWritable}.
+     */
+    long pendingBytes();
+
+    /** Runs the action once, as soon as the pending bytes are below the low water mark. */
+    void onWritable(Runnable action);
+
+    /** Ends the channel, or refuses it if it is not open yet. */
+    void end(Failure failure);
+}
