@@ -114,4 +114,10 @@ public interface MetadataView {
      * entry.
      */
     long digest();
+
+    /** Returns true if the node is a member of the cluster, and up. */
+    default boolean isUp(NodeId id) {
+        NodeInfo node = node(id);
+        return node != null && node.isUp();
+    }
 }

@@ -10,7 +10,6 @@ import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
-import io.hadron.core.model.NodeInfo;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -99,7 +98,7 @@ public final class LeaderChoice {
             if (!lost.contains(pair.leader())) {
                 continue;
             }
-            List<NodeId> able = pair.leaders(node -> isUp(view, node) && !lost.contains(node));
+            List<NodeId> able = pair.leaders(node -> view.isUp(node) && !lost.contains(node));
             NodeId next = spread.least(pair.stream(), furthest(pair, able, survey));
             if (next != null) {
                 spread.move(pair.stream(), pair.leader(), next);
@@ -122,11 +121,11 @@ public final class LeaderChoice {
         Reach reach = new Reach(view, connected);
         List<MetadataCommand.TermChange> changes = new ArrayList<>();
         for (GroupPair pair : GroupPair.all(view)) {
-            if (!isUp(view, pair.leader()) || reach.goesOn(pair)) {
+            if (!view.isUp(pair.leader()) || reach.goesOn(pair)) {
                 continue;
             }
             List<NodeId> able =
-                    pair.leaders(node -> isUp(view, node) && reach.couldLead(pair, node));
+                    pair.leaders(node -> view.isUp(node) && reach.couldLead(pair, node));
             boolean same = !able.isEmpty();
             NodeId next =
                     spread.least(
@@ -155,7 +154,7 @@ public final class LeaderChoice {
         if (pair == null) {
             return null;
         }
-        List<NodeId> able = pair.leaders(node -> isUp(view, node) && !node.equals(group.leader()));
+        List<NodeId> able = pair.leaders(node -> view.isUp(node) && !node.equals(group.leader()));
         NodeId next = new LeaderSpread(view).least(pair.stream(), able);
         return next == null ? null : MetadataCommand.TermChange.leader(group, next);
     }
@@ -182,8 +181,7 @@ public final class LeaderChoice {
         }
 
         private Predicate<NodeId> from(NodeId leader) {
-            return node ->
-                    isUp(view, node) && (node.equals(leader) || connected.test(leader, node));
+            return node -> view.isUp(node) && (node.equals(leader) || connected.test(leader, node));
         }
     }
 
@@ -206,10 +204,5 @@ public final class LeaderChoice {
     static LogEnd end(
             Map<NodeId, Map<ControlGroupId, LogEnd>> survey, NodeId node, ControlGroup group) {
         return survey.getOrDefault(node, Map.of()).getOrDefault(group.id(), LogEnd.UNKNOWN);
-    }
-
-    private static boolean isUp(MetadataView view, NodeId id) {
-        NodeInfo node = view.node(id);
-        return node != null && node.isUp();
     }
 }

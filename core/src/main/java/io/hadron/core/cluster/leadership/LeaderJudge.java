@@ -180,7 +180,7 @@ public final class LeaderJudge {
      * example because a member died just after the set became smaller.
      */
     private static @Nullable NodeId rescuer(MetadataView view, GroupPair pair) {
-        Predicate<NodeId> isUp = node -> isUp(view, node);
+        Predicate<NodeId> isUp = view::isUp;
         boolean led = !pair.leaders(node -> true).isEmpty();
         if (pair.isEstablished() || (led && GroupPair.canBeHeld(pair.data(), isUp))) {
             return null;
@@ -202,12 +202,12 @@ public final class LeaderJudge {
         return pair.groups().stream()
                 .filter(group -> !group.isEstablished())
                 .allMatch(group ->
-                        GroupPair.canBeRecovered(group, node -> isUp(view, node))
-                                && GroupPair.canBeHeld(group, node -> isUp(view, node)));
+                        GroupPair.canBeRecovered(group, view::isUp)
+                                && GroupPair.canBeHeld(group, view::isUp));
     }
 
     private static List<NodeId> others(MetadataView view, GroupPair pair) {
-        return pair.leaders(node -> isUp(view, node) && !node.equals(pair.leader()));
+        return pair.leaders(node -> view.isUp(node) && !node.equals(pair.leader()));
     }
 
     /** A node opens many groups before it establishes the first: it gets a millisecond for each. */
@@ -339,10 +339,5 @@ public final class LeaderJudge {
             left.put(node, sound);
         });
         return left;
-    }
-
-    private static boolean isUp(MetadataView view, NodeId id) {
-        NodeInfo node = view.node(id);
-        return node != null && node.isUp();
     }
 }

@@ -6,7 +6,6 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
-import io.hadron.core.model.NodeInfo;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +69,7 @@ public record NextTerm(MetadataView view, ControlGroup now) {
         return now.replicas().stream()
                 .filter(node -> !node.equals(replica))
                 .filter(node -> now.counts(node) && now.countsForRecovery(node))
-                .filter(this::isUp)
+                .filter(view::isUp)
                 .toList();
     }
 
@@ -83,10 +82,5 @@ public record NextTerm(MetadataView view, ControlGroup now) {
         TreeSet<NodeId> learners = new TreeSet<>(now.learners());
         learners.add(replica);
         return List.copyOf(learners);
-    }
-
-    private boolean isUp(NodeId node) {
-        NodeInfo known = view.node(node);
-        return known != null && known.isUp();
     }
 }

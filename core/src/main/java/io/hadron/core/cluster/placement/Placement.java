@@ -119,7 +119,7 @@ public final class Placement {
     NodeId surplus(ObjectId stream, Collection<NodeId> set, NodeId leader) {
         return set.stream()
                 .min(
-                        Comparator.comparing((NodeId node) -> isUp(node))
+                        Comparator.comparing(view::isUp)
                                 .thenComparingInt(node -> -domains.crowdingOf(node, set))
                                 .thenComparing(replicas.leastOf(stream).reversed())
                                 .thenComparing(node -> node.equals(leader))
@@ -142,10 +142,5 @@ public final class Placement {
     /** The nodes that are up and may hold new replicas, by id. */
     List<NodeId> targets() {
         return targets;
-    }
-
-    private boolean isUp(NodeId id) {
-        NodeInfo node = view.node(id);
-        return node != null && node.isUp();
     }
 }
