@@ -4,26 +4,19 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.LearnerChange;
 import io.hadron.core.cluster.MetadataCommand.SetLearners;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
-import io.hadron.core.cluster.MetadataCommand.TermChange;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.placement.Tally.Gain;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
-import io.hadron.core.model.NodeInfo;
-import io.hadron.core.model.NodeMode;
-import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the next steps that bring leaders and replicas to where they belong: replaces lost leaders,
@@ -38,12 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class Rebalancer {
     private final MetadataView view;
     private final Limits limits;
-    private final InSync inSync;
     private final Placement placement;
-    private final LeaderSpread spread;
+    private final LeaderPlanner leaders;
     private final HeapRoom room;
     private final DesiredSet desired;
-    private final List<TermChange> terms = new ArrayList<>();
     private final List<LearnerChange> learners = new ArrayList<>();
     private final List<GroupPair> atRest = new ArrayList<>();
 
@@ -55,7 +46,6 @@ public final class Rebalancer {
 
     private final Copies copies;
     private int considered;
-    private int leaderMoves;
 
     /**
      * The most moves that may be under way at once.
@@ -95,9 +85,8 @@ public final class Rebalancer {
     private Rebalancer(MetadataView view, Limits limits, InSync inSync, HeapRoom room) {
         this.view = view;
         this.limits = limits;
-        this.inSync = inSync;
         this.placement = new Placement(view);
-        this.spread = new LeaderSpread(view);
+        this.leaders = new LeaderPlanner(view, limits, inSync);
         this.room = room;
         this.desired = new DesiredSet(view, placement, room);
         this.copies = new Copies(limits.copies());
@@ -136,7 +125,7 @@ public final class Rebalancer {
         pairs.forEach(this::plan);
         even();
         List<MetadataCommand> commands = new ArrayList<>();
-        MetadataCommand.steps(terms).forEach(step -> commands.add(new StartTerms(step)));
+        MetadataCommand.steps(leaders.terms()).forEach(step -> commands.add(new StartTerms(step)));
         MetadataCommand.steps(learners).forEach(step -> commands.add(new SetLearners(step)));
         return commands;
     }
@@ -152,41 +141,14 @@ public final class Rebalancer {
         }
         atRest.addAll(waiting);
         if (limits.evenLeaders()) {
-            evenLeaders();
+            leaders.evenLeaders(atRest);
         }
-    }
-
-    private void evenLeaders() {
-        Map<ObjectId, List<GroupPair>> streams = new TreeMap<>();
-        for (GroupPair pair : atRest) {
-            streams.computeIfAbsent(pair.stream(), id -> new ArrayList<>()).add(pair);
-        }
-        List<GroupPair> staying = new ArrayList<>();
-        streams.forEach((stream, pairs) ->
-                staying.addAll(evenLeaders(pairs, spread.leastOf(stream), Gain::evensStream)));
-        if (leaderMoves < limits.leaderMoves()
-                && staying.stream().noneMatch(this::isStreamUneven)) {
-            evenLeaders(staying, spread.leastInAll(), Gain::evensTotals);
-        }
-    }
-
-    /** Returns the partitions whose leaders stay. */
-    private List<GroupPair> evenLeaders(
-            List<GroupPair> pairs, Comparator<NodeId> least, Predicate<Gain> worth) {
-        LeaderQueue queue = new LeaderQueue(pairs, least);
-        List<GroupPair> staying = new ArrayList<>();
-        for (GroupPair pair = queue.next(); pair != null; pair = queue.next()) {
-            if (!evenLeader(pair, worth)) {
-                staying.add(pair);
-            }
-        }
-        return staying;
     }
 
     private void plan(GroupPair pair) {
         boolean able = pair.mayLead(pair.leader(), pair.replicas(), pair.learners());
-        if (!able || !isUp(pair.leader())) {
-            replaceLeader(pair);
+        if (!able || !view.isUp(pair.leader())) {
+            leaders.replaceLeader(pair);
             return;
         }
         StreamInfo stream = view.stream(pair.data().stream());
@@ -203,63 +165,10 @@ public final class Rebalancer {
             List<NodeId> begun = desired.begun(pair);
             set = begun == null ? set : begun;
         }
-        if (mustHandOver(pair, set) && handOver(pair, set)) {
+        if (leaders.mustHandOver(pair, set) && leaders.handOver(pair, set)) {
             return;
         }
         approach(pair, set);
-    }
-
-    /**
-     * Replaces a leader that is down or does not count by another member that is up. If the current
-     * set has none and is not established, the last established set returns.
-     */
-    private void replaceLeader(GroupPair pair) {
-        List<NodeId> able = pair.leaders(this::isUp);
-        List<NodeId> sound =
-                able.stream().filter(node -> !inSync.hasFailed(pair.data(), node)).toList();
-        NodeId next = spread.least(pair.stream(), sound.isEmpty() ? able : sound);
-        List<NodeId> set = pair.replicas();
-        if (next == null && !pair.isEstablished()) {
-            set = pair.data().establishedReplicas();
-            List<NodeId> former = set;
-            next =
-                    spread.least(
-                            pair.stream(),
-                            set.stream()
-                                    .filter(n -> pair.mayLead(n, former, pair.learners()))
-                                    .filter(this::isUp)
-                                    .toList());
-        }
-        if (next != null) {
-            start(pair, next, set, pair.learners());
-        }
-    }
-
-    private boolean mustHandOver(GroupPair pair, List<NodeId> set) {
-        return !set.contains(pair.leader()) || isDraining(pair.leader());
-    }
-
-    private boolean isDraining(NodeId id) {
-        NodeInfo node = view.node(id);
-        return node != null && node.mode() == NodeMode.DRAINING;
-    }
-
-    /** Moves a leader that has to leave. Returns true if the replicas have to wait for that. */
-    private boolean handOver(GroupPair pair, List<NodeId> set) {
-        List<NodeId> able = pair.leaders(node -> takesLeaders(node, false) && isInSync(pair, node));
-        List<NodeId> staying = able.stream().filter(set::contains).toList();
-        if (staying.isEmpty() && !isDraining(pair.leader())) {
-            return false; // every other leader would have to leave too
-        }
-        NodeId next = spread.least(pair.stream(), staying.isEmpty() ? able : staying);
-        if (next == null || next.equals(pair.leader())) {
-            return false;
-        }
-        if (leaderMoves < limits.leaderMoves()) {
-            leaderMoves++;
-            start(pair, next, pair.replicas(), pair.learners());
-        }
-        return true;
     }
 
     private void approach(GroupPair pair, List<NodeId> wanted) {
@@ -298,10 +207,10 @@ public final class Rebalancer {
             }
             return;
         }
-        long up = set.stream().filter(n -> !next.contains(n) && isUp(n)).count();
+        long up = set.stream().filter(n -> !next.contains(n) && view.isUp(n)).count();
         if (up >= GroupPair.majority(set.size())
                 || missing.size() + pair.replicas().size() == set.size()) {
-            start(pair, pair.leader(), set, List.copyOf(next));
+            leaders.start(pair, pair.leader(), set, List.copyOf(next));
         }
     }
 
@@ -310,11 +219,6 @@ public final class Rebalancer {
             learners.add(
                     new LearnerChange(pair.data().id(), pair.data().term(), List.copyOf(next)));
         }
-    }
-
-    private void start(GroupPair pair, NodeId leader, List<NodeId> set, List<NodeId> next) {
-        terms.add(TermChange.after(pair.data(), leader, set, next));
-        spread.move(pair.stream(), pair.leader(), leader);
     }
 
     /**
@@ -350,52 +254,6 @@ public final class Rebalancer {
         return true;
     }
 
-    /** Returns whether the leader moves. */
-    private boolean evenLeader(GroupPair pair, Predicate<Gain> worth) {
-        if (leaderMoves >= limits.leaderMoves()) {
-            return false;
-        }
-        NodeId next = better(pair, node -> isInSync(pair, node), worth);
-        if (next == null) {
-            return false;
-        }
-        leaderMoves++;
-        start(pair, next, pair.replicas(), pair.learners());
-        return true;
-    }
-
-    /**
-     * Whether another leader would make the stream more even, now or when that replica is in sync.
-     */
-    private boolean isStreamUneven(GroupPair pair) {
-        return better(pair, node -> !inSync.hasFailed(pair.data(), node), Gain::evensStream)
-                != null;
-    }
-
-    private @Nullable NodeId better(
-            GroupPair pair, Predicate<NodeId> wanted, Predicate<Gain> worth) {
-        if (!hasWorthyMove(pair, worth)) {
-            return null;
-        }
-        List<NodeId> able = pair.leaders(node -> takesLeaders(node, true) && wanted.test(node));
-        NodeId next = spread.least(pair.stream(), able);
-        boolean moves = next != null && worth.test(spread.gain(pair.stream(), pair.leader(), next));
-        return moves ? next : null;
-    }
-
-    /**
-     * Comes before any question about replication lag. Other nodes must answer those questions, and
-     * cannot do so in time for all partitions of a large cluster.
-     */
-    private boolean hasWorthyMove(GroupPair pair, Predicate<Gain> worth) {
-        for (NodeId node : pair.replicas()) {
-            if (worth.test(spread.gain(pair.stream(), pair.leader(), node))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /**
      * The learners to which the partition is being copied. None if too many members are lost, since
      * the copy may never continue. Learners that have caught up are left out: they may be waiting
@@ -406,32 +264,15 @@ public final class Rebalancer {
             return List.of();
         }
         boolean able =
-                (pair.isEstablished() && isUp(pair.leader()))
+                (pair.isEstablished() && view.isUp(pair.leader()))
                         || pair.groups().stream()
-                                .allMatch(group -> GroupPair.canBeRecovered(group, this::isUp));
+                                .allMatch(group -> GroupPair.canBeRecovered(group, view::isUp));
         return able
                 ? pair.learners().stream()
-                        .filter(node -> !pair.isMember(node) && isUp(node))
+                        .filter(node -> !pair.isMember(node) && view.isUp(node))
                         .filter(node -> !pair.isCaughtUp(node))
                         .toList()
                 : List.of();
-    }
-
-    private boolean takesLeaders(NodeId id, boolean wantedOnly) {
-        NodeInfo node = view.node(id);
-        return node != null
-                && node.isUp()
-                && (wantedOnly ? node.isUsable() : node.mode() != NodeMode.DRAINING);
-    }
-
-    private boolean isInSync(GroupPair pair, NodeId node) {
-        return node.equals(pair.leader())
-                || pair.groups().stream().allMatch(group -> inSync.test(group, node));
-    }
-
-    private boolean isUp(NodeId id) {
-        NodeInfo node = view.node(id);
-        return node != null && node.isUp();
     }
 
     private static boolean isSame(List<NodeId> set, List<NodeId> other) {
