@@ -1,15 +1,10 @@
 package io.hadron.core.consumer;
 
 import io.hadron.core.machine.Invariant;
-import io.hadron.core.machine.MachineClock;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.ObjectId;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConsumerMachine {
 
     private final ConsumerState state;
-    private final TreeMap<ObjectId, GroupLeader> leaders = new TreeMap<>();
-    private final GroupDesk desk = new GroupDesk(leaders);
-    private final Locking locking = new Locking(leaders);
-    private @Nullable MachineClock clock;
+    private @Nullable ConsumerLeader leader;
     private boolean countsTakes;
-    private long committedEnd;
-    private long nextPlanId = 1;
-    private @Nullable ObjectId lastPlanned;
     private long entriesSinceSnapshot;
     private long bytesSinceSnapshot;
     private long snapshotBytes;
@@ -70,7 +59,7 @@ public final class ConsumerMachine {
      * @throws MalformedConsumerDataException if this version cannot read the record
      */
     public void replay(ByteBuffer logRecord) {
-        Invariant.check(clock == null, "replay() called after lead()");
+        Invariant.check(leader == null, "replay() called after lead()");
         List<ConsumerEntry> entries = ConsumerEntryCodec.decode(logRecord);
         entries.forEach(state::apply);
         count(entries, logRecord.remaining());
@@ -92,7 +81,7 @@ public final class ConsumerMachine {
      *     group
      */
     public ConsumerStep lead(long term, long lowMark, long committedEnd, long nowMs) {
-        Invariant.check(clock == null, "lead() called twice");
+        Invariant.check(leader == null, "lead() called twice");
         Invariant.check(
                 lowMark <= committedEnd,
                 "low mark %d is above the committed end %d",
@@ -107,23 +96,8 @@ public final class ConsumerMachine {
                     group.head(),
                     committedEnd);
         }
-        clock = new MachineClock(state.lastMs(), nowMs);
-        this.committedEnd = committedEnd;
-        Turn turn = new Turn(state, clock.nowMs());
-        Map<GroupState, List<AttemptRange>> last = new LinkedHashMap<>();
-        state.groups().forEach(group -> last.put(group, DeadLetters.inLastAttempt(group, lowMark)));
-        turn.decide(new ConsumerEntry.TermBegun(term, turn.nowMs()));
-        for (GroupState group : state.groups()) {
-            GroupLeader leader = new GroupLeader();
-            leader.uncertainTo(
-                    Math.min(committedEnd, group.head() + ConsumerLimits.UNCERTAIN_OFFSETS));
-            leader.firstNumber(group.nextNumber());
-            leaders.put(group.id(), leader);
-        }
-        trim(turn, lowMark);
-        last.forEach((group, ranges) -> DeadLetters.giveUpExhausted(turn, group, ranges));
-        forEachGroup((group, leader) -> DeadLetters.ask(turn, group, leader));
-        return turn.done();
+        leader = new ConsumerLeader(state, committedEnd, nowMs);
+        return leader.begin(term, lowMark);
     }
 
     /**
@@ -137,50 +111,19 @@ public final class ConsumerMachine {
 
     /** Sets how far the wall clock is ahead of the driver's clock; negative if behind. */
     public void wallAhead(long aheadMs) {
-        if (clock != null) {
-            clock.wallAhead(aheadMs);
+        if (leader != null) {
+            leader.clock().wallAhead(aheadMs);
         }
     }
 
     /** Converts a time of a report to the wall clock. */
     public long toWall(long machineMs) {
-        return clock == null ? machineMs : clock.toWall(machineMs);
+        return leader == null ? machineMs : leader.clock().toWall(machineMs);
     }
 
     /** Handles one input. */
     public ConsumerStep step(ConsumerInput input, long nowMs) {
-        Turn turn = new Turn(state, leading().advance(nowMs));
-        switch (input) {
-            case ConsumerInput.GroupConfigured in ->
-                    turn.reply(desk.configure(turn, in, committedEnd));
-            case ConsumerInput.DeleteGroup in -> turn.reply(desk.delete(turn, in.group()));
-            case ConsumerInput.MemberJoined in -> turn.reply(desk.join(in));
-            case ConsumerInput.CreditGranted in -> turn.reply(desk.grant(in));
-            case ConsumerInput.MemberLeft in -> turn.reply(desk.leave(turn, in));
-            case ConsumerInput.Seek in -> turn.reply(desk.seek(turn, in, committedEnd));
-            case ConsumerInput.Pause in -> turn.reply(desk.pause(turn, in.group(), true));
-            case ConsumerInput.Resume in -> turn.reply(desk.pause(turn, in.group(), false));
-            case ConsumerInput.CancelDelayed in -> turn.reply(Delays.cancel(turn, in));
-            case ConsumerInput.LanesCommitted in -> desk.lanesCommitted(in);
-            case ConsumerInput.LogAdvanced in ->
-                    committedEnd = Math.max(committedEnd, in.committedEnd());
-            case ConsumerInput.LogTrimmed in -> trim(turn, in.lowMark());
-            case ConsumerInput.SkipRange in -> skip(turn, in);
-            case ConsumerInput.Settle in -> settle(turn, in);
-            case ConsumerInput.LockMessages in -> locking.lock(turn, in);
-            case ConsumerInput.EndLocks in -> locking.end(turn, in);
-            case ConsumerInput.RecordsDecided in -> Parking.decided(turn, in);
-            case ConsumerInput.DeadLettered in -> finish(turn, in.group(), in.through(), true);
-            case ConsumerInput.DeadLetterDropped in ->
-                    finish(turn, in.group(), in.through(), false);
-            case ConsumerInput.TimePassed in ->
-                    forEachGroup((group, leader) -> {
-                        TakeBack.late(turn, group, leader);
-                        Delays.release(turn, group, leading().driverToWall(nowMs));
-                    });
-        }
-        askForCopies(turn);
-        return turn.done();
+        return leading().step(input, nowMs);
     }
 
     /**
@@ -197,22 +140,7 @@ public final class ConsumerMachine {
 
     /** As {@link #plan(int, long)}, for a partition that may have open transactions. */
     public @Nullable DeliveryPlan plan(int maxRecords, HeadLimit limit, long nowMs) {
-        long now = leading().advance(nowMs);
-        for (int i = 0; i < state.groupCount(); i++) {
-            GroupState group = state.groupAfter(lastPlanned);
-            lastPlanned = group.id();
-            DeliveryPlan plan =
-                    DeliveryPlanner.plan(
-                            group,
-                            leader(group.id()),
-                            new DeliveryPlanner.PlanRequest(
-                                    nextPlanId, maxRecords, committedEnd, limit, now));
-            if (plan != null) {
-                nextPlanId++;
-                return plan;
-            }
-        }
-        return null;
+        return leading().plan(maxRecords, limit, nowMs);
     }
 
     /**
@@ -227,30 +155,21 @@ public final class ConsumerMachine {
      *     the plan
      */
     public ConsumerStep deliver(DeliveryPlan plan, OffsetRanges records, long readTo, long nowMs) {
-        Turn turn = new Turn(state, leading().advance(nowMs));
-        GroupState group = state.group(plan.group());
-        if (close(plan) && group != null) {
-            new HandOut(turn, group, leader(plan.group()), plan, countsTakes)
-                    .deliver(records, readTo);
-        }
-        return turn.done();
+        return leading().deliver(plan, records, readTo, countsTakes, nowMs);
     }
 
     /** Cancels a plan, for example after a failed read. Its offsets can be planned again. */
     public void abandon(DeliveryPlan plan) {
-        close(plan);
+        if (leader != null) {
+            leader.close(plan);
+        }
     }
 
     /**
      * Ends a plan whose offsets below {@code end} belong to an open transaction, and parks them.
      */
     public ConsumerStep park(DeliveryPlan plan, long end, long nowMs) {
-        Turn turn = new Turn(state, leading().advance(nowMs));
-        GroupState group = state.group(plan.group());
-        if (close(plan) && group != null) {
-            Parking.park(turn, group, plan, end);
-        }
-        return turn.done();
+        return leading().park(plan, end, nowMs);
     }
 
     /** Whether the driver must {@link #screen} the records of a plan even if none has a delay. */
@@ -266,15 +185,7 @@ public final class ConsumerMachine {
      * @return null if the plan is still open, because all its records may be delivered
      */
     public @Nullable ConsumerStep screen(DeliveryPlan plan, ScreenedBatches read, long nowMs) {
-        Turn turn = new Turn(state, leading().advance(nowMs));
-        GroupState group = state.group(plan.group());
-        if (group != null
-                && plan.equals(leader(group.id()).openPlan())
-                && !Screening.screen(turn, group, plan, read, leading().driverToWall(nowMs))) {
-            return null;
-        }
-        close(plan);
-        return turn.done();
+        return leading().screen(plan, read, nowMs);
     }
 
     /**
@@ -283,7 +194,9 @@ public final class ConsumerMachine {
      */
     public @Nullable GroupReport report(ObjectId group) {
         GroupState found = state.group(group);
-        return found == null ? null : new GroupReport(found, leaders.get(group));
+        return found == null
+                ? null
+                : new GroupReport(found, leader == null ? null : leader.ofGroup(group));
     }
 
     /** Returns the offsets that a group has parked. */
@@ -305,15 +218,7 @@ public final class ConsumerMachine {
      * then {@link #plan}, or {@link Long#MAX_VALUE} if there is no deadline.
      */
     public long nextDeadlineMs() {
-        MachineClock time = leading();
-        long[] next = {Long.MAX_VALUE};
-        forEachGroup((group, leader) -> {
-            long due = group.paused() ? Long.MAX_VALUE : group.waiting().nextDueAfter(time.nowMs());
-            next[0] = Math.min(next[0], time.toDriver(Math.min(due, leader.takeBackFromMs())));
-            long delayMs = Delays.nextMs(group, time.toWall(time.nowMs()));
-            next[0] = Math.min(next[0], time.wallToDriver(delayMs));
-        });
-        return next[0];
+        return leading().nextDeadlineMs();
     }
 
     /**
@@ -371,7 +276,7 @@ public final class ConsumerMachine {
     /** Returns the status of a group, or null if the group does not exist. */
     public @Nullable GroupStatus status(ObjectId group) {
         GroupReport found = report(group);
-        return found == null ? null : found.status(committedEnd);
+        return found == null ? null : found.status(leader == null ? 0 : leader.committedEnd());
     }
 
     /** Returns the state of an offset in a group, or null if the group does not exist. */
@@ -385,108 +290,11 @@ public final class ConsumerMachine {
         state.groups().forEach(group -> GroupAudit.check(group, state.lowMark()));
     }
 
-    /**
-     * Requests copies of dead letters if the current input has given up messages or finished dead
-     * letters.
-     */
-    private void askForCopies(Turn turn) {
-        if (turn.decidedOnLetters()) {
-            forEachGroup((group, leader) -> DeadLetters.ask(turn, group, leader));
-        }
-    }
-
-    private void trim(Turn turn, long lowMark) {
-        if (lowMark <= state.lowMark()) {
-            return;
-        }
-        committedEnd = Math.max(committedEnd, lowMark);
-        TreeMap<ObjectId, Long> before = new TreeMap<>();
-        state.groups()
-                .forEach(group ->
-                        before.put(group.id(), group.tally().get(GroupTally.Count.TRIMMED)));
-        turn.decide(new ConsumerEntry.OffsetsTrimmed(lowMark));
-        for (GroupState group : state.groups()) {
-            long lost =
-                    group.tally().get(GroupTally.Count.TRIMMED)
-                            - before.getOrDefault(group.id(), 0L);
-            if (lost > 0) {
-                turn.effect(new ConsumerEffect.Skipped(group.id(), SkipCause.TRIMMED, lost));
-            }
-        }
-    }
-
-    private void skip(Turn turn, ConsumerInput.SkipRange input) {
-        GroupState group = state.group(input.group());
-        if (group == null) {
-            return;
-        }
-        OffsetRanges known = group.skippable(input.ranges().below(committedEnd));
-        if (!known.isEmpty()) {
-            long before = group.tally().get(GroupTally.Count.NO_RECORD);
-            turn.decide(new ConsumerEntry.OffsetsSkipped(group.id(), known));
-            long skipped = group.tally().get(GroupTally.Count.NO_RECORD) - before;
-            turn.effect(new ConsumerEffect.Skipped(group.id(), SkipCause.NO_RECORD, skipped));
-        }
-    }
-
-    private void settle(Turn turn, ConsumerInput.Settle input) {
-        GroupState group = state.group(input.group());
-        long ranges = 0;
-        for (SettleItem item : input.items()) {
-            ranges += item.ranges().size();
-        }
-        if (group == null) {
-            turn.reply(new ConsumerOutcome.UnknownGroup(input.group()));
-        } else if (input.items().size() > ConsumerLimits.MAX_SETTLE_ITEMS) {
-            turn.reply(new ConsumerOutcome.LimitExceeded("items", ConsumerLimits.MAX_SETTLE_ITEMS));
-        } else if (ranges > ConsumerLimits.MAX_SETTLE_RANGES) {
-            turn.reply(
-                    new ConsumerOutcome.LimitExceeded("ranges", ConsumerLimits.MAX_SETTLE_RANGES));
-        } else {
-            new Settler(turn, group, leader(input.group()), input.member()).settle(input.items());
-        }
-    }
-
-    private void finish(Turn turn, ObjectId id, DeadLetterId through, boolean published) {
-        GroupState group = state.group(id);
-        if (group != null) {
-            DeadLetters.finish(turn, group, leader(id), through, published);
-        }
-    }
-
-    /**
-     * Closes a plan.
-     *
-     * @return whether it was the open plan of its group
-     */
-    private boolean close(DeliveryPlan plan) {
-        GroupLeader leader = leaders.get(plan.group());
-        if (leader == null || !plan.equals(leader.openPlan())) {
-            return false;
-        }
-        leader.openPlan(null);
-        return true;
-    }
-
-    private void forEachGroup(BiConsumer<GroupState, GroupLeader> action) {
-        for (GroupState group : state.groups()) {
-            action.accept(group, leader(group.id()));
-        }
-    }
-
-    private GroupLeader leader(ObjectId id) {
-        GroupLeader leader = leaders.get(id);
+    private ConsumerLeader leading() {
         if (leader == null) {
-            throw new IllegalStateException("no leader state for group " + id);
-        }
-        return leader;
-    }
-
-    private MachineClock leading() {
-        if (clock == null) {
             throw new IllegalStateException("the machine does not lead");
         }
-        return clock;
+        return leader;
     }
 
     private void count(List<ConsumerEntry> entries, long bytes) {
