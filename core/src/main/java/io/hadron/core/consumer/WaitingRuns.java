@@ -2,10 +2,8 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.machine.Invariant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets of a group that wait for redelivery, with their attempts and redelivery times.
@@ -13,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Runs are stored in sorted chunks of {@link RunChunk#CAPACITY}, at 24 bytes per run. A million
  * scattered offsets therefore take 24 to 48 MB, and an operation costs a binary search and a move
- * within one chunk. The earliest redelivery time of each chunk is cached, so a search for due
- * messages skips the other chunks.
+ * within one chunk.
  */
 final class WaitingRuns {
     /** The time of a record whose transaction is open: it is never due. */
@@ -26,33 +23,12 @@ final class WaitingRuns {
     /** The time of a record that the head has passed, and that was never handed out. It is due. */
     static final long UNPARKED = 1;
 
-    private static final long UNKNOWN = -1;
     private static final int FIRST_ROOM = 4;
 
-    private @Nullable RunChunk[] chunks = new @Nullable RunChunk[2];
-
-    /** The first offset of each chunk. */
-    private long[] lows = new long[2];
-
-    /** The earliest redelivery time in each chunk, or {@link #UNKNOWN}. */
-    private long[] earliest = new long[2];
-
-    /**
-     * The earliest redelivery time in each chunk that was in the future at the last query, or
-     * {@link #UNKNOWN}.
-     */
-    private long[] upcoming = new long[2];
-
-    private int used;
+    private final ChunkIndex chunks = new ChunkIndex();
     private long count;
     private long parked;
     private long behind;
-
-    /** The number of chunks at the front in which no message is due before {@link #idleUntilMs}. */
-    private int idleChunks;
-
-    private long idleUntilMs = Long.MAX_VALUE;
-    private long nextUpcomingMs = UNKNOWN;
 
     /** Returns the number of waiting offsets. */
     long count() {
@@ -125,13 +101,13 @@ final class WaitingRuns {
 
     /** Returns the lowest waiting offset. There must be one. */
     long first() {
-        Invariant.check(used > 0, "no offset waits");
-        return lows[0];
+        Invariant.check(chunks.size() > 0, "no offset waits");
+        return chunks.firstOffset(0);
     }
 
     /** Whether the lowest waiting offset is due. There must be one. */
     boolean firstIsDue(long nowMs) {
-        return chunk(0).notBefore(0) <= nowMs;
+        return chunks.get(0).notBefore(0) <= nowMs;
     }
 
     /** Adds the offsets {@code [from, to)}, none of which may be waiting already. */
@@ -141,19 +117,19 @@ final class WaitingRuns {
         count += to - from;
         parked += notBeforeMs == PARKED ? to - from : 0;
         behind += notBeforeMs == BEHIND ? to - from : 0;
-        if (used == 0) {
-            addChunk(0, new RunChunk(FIRST_ROOM));
-            chunk(0).insert(0, from, to, attempts, notBeforeMs);
-            touched(0);
+        if (chunks.size() == 0) {
+            chunks.add(0, new RunChunk(FIRST_ROOM));
+            chunks.get(0).insert(0, from, to, attempts, notBeforeMs);
+            chunks.touched(0);
             return;
         }
-        int c = chunkFor(from);
-        int at = chunk(c).above(from);
+        int c = chunks.indexFor(from);
+        int at = chunks.get(c).above(from);
         checkFree(c, at, from, to);
         if (!joined(c, at, from, to, attempts, notBeforeMs)) {
             insert(c, at, from, to, attempts, notBeforeMs);
         } else {
-            touched(c);
+            chunks.touched(c);
         }
     }
 
@@ -161,17 +137,18 @@ final class WaitingRuns {
     void remove(long from, long to) {
         long at = from;
         while (at < to) {
-            Invariant.check(used > 0, "offsets from %d to %d are not all waiting", from, to);
-            int c = chunkFor(at);
-            int run = chunk(c).above(at) - 1;
             Invariant.check(
-                    run >= 0 && chunk(c).to(run) > at,
+                    chunks.size() > 0, "offsets from %d to %d are not all waiting", from, to);
+            int c = chunks.indexFor(at);
+            int run = chunks.get(c).above(at) - 1;
+            Invariant.check(
+                    run >= 0 && chunks.get(c).to(run) > at,
                     "offsets from %d to %d are not all waiting",
                     from,
                     to);
-            long stop = Math.min(to, chunk(c).to(run));
-            parked -= chunk(c).notBefore(run) == PARKED ? stop - at : 0;
-            behind -= chunk(c).notBefore(run) == BEHIND ? stop - at : 0;
+            long stop = Math.min(to, chunks.get(c).to(run));
+            parked -= chunks.get(c).notBefore(run) == PARKED ? stop - at : 0;
+            behind -= chunks.get(c).notBefore(run) == BEHIND ? stop - at : 0;
             cut(c, run, at, stop);
             count -= stop - at;
             at = stop;
@@ -190,24 +167,22 @@ final class WaitingRuns {
     }
 
     void clear() {
-        Arrays.fill(chunks, null);
-        used = 0;
+        chunks.clear();
         count = 0;
         parked = 0;
         behind = 0;
-        idleChunks = 0;
-        idleUntilMs = Long.MAX_VALUE;
-        nextUpcomingMs = UNKNOWN;
     }
 
     /** Visits the waiting offsets in {@code [from, to)}. */
     void visit(long from, long to, RunVisitor visitor) {
-        if (used == 0 || from >= to) {
+        if (chunks.size() == 0 || from >= to) {
             return;
         }
-        int run = Math.max(0, chunk(chunkFor(from)).above(from) - 1);
-        for (int c = chunkFor(from); c < used && lows[c] < to; c++, run = 0) {
-            RunChunk chunk = chunk(c);
+        int run = Math.max(0, chunks.get(chunks.indexFor(from)).above(from) - 1);
+        for (int c = chunks.indexFor(from);
+                c < chunks.size() && chunks.firstOffset(c) < to;
+                c++, run = 0) {
+            RunChunk chunk = chunks.get(c);
             for (int i = run; i < chunk.size() && chunk.from(i) < to; i++) {
                 if (chunk.to(i) > from) {
                     visitor.run(
@@ -229,22 +204,7 @@ final class WaitingRuns {
      * maxRanges} ranges.
      */
     OffsetRanges due(long nowMs, long maxOffsets, int maxRanges) {
-        OffsetRanges.Builder due = OffsetRanges.builder();
-        if (nowMs >= idleUntilMs) {
-            idleChunks = 0;
-            idleUntilMs = Long.MAX_VALUE;
-        }
-        int c = idleChunks;
-        for (; c < used && earliest(c) > nowMs; c++) {
-            idleUntilMs = Math.min(idleUntilMs, earliest(c));
-        }
-        idleChunks = c;
-        for (; c < used && due.count() < maxOffsets; c++) {
-            if (earliest(c) <= nowMs && !collect(chunk(c), nowMs, maxOffsets, maxRanges, due)) {
-                break;
-            }
-        }
-        return due.build();
+        return chunks.due(nowMs, maxOffsets, maxRanges);
     }
 
     /**
@@ -252,76 +212,28 @@ final class WaitingRuns {
      * Long#MAX_VALUE}.
      */
     long nextDueAfter(long nowMs) {
-        if (nextUpcomingMs == UNKNOWN || nextUpcomingMs <= nowMs) {
-            nextUpcomingMs = Long.MAX_VALUE;
-            for (int c = 0; c < used; c++) {
-                if (upcoming[c] == UNKNOWN || upcoming[c] <= nowMs) {
-                    upcoming[c] = chunk(c).smallestNotBeforeAbove(nowMs);
-                }
-                nextUpcomingMs = Math.min(nextUpcomingMs, upcoming[c]);
-            }
-        }
-        return nextUpcomingMs == BEHIND ? Long.MAX_VALUE : nextUpcomingMs;
+        long nextMs = chunks.nextTimeAfter(nowMs);
+        return nextMs == BEHIND ? Long.MAX_VALUE : nextMs;
     }
 
     /** For tests of memory use: returns the number of chunks. */
     int chunkCount() {
-        return used;
-    }
-
-    private static boolean collect(
-            RunChunk chunk, long nowMs, long maxOffsets, int maxRanges, OffsetRanges.Builder due) {
-        for (int i = 0; i < chunk.size(); i++) {
-            if (chunk.notBefore(i) <= nowMs) {
-                if (due.size() >= maxRanges) {
-                    return false;
-                }
-                long room = maxOffsets - due.count();
-                long from = chunk.from(i);
-                due.add(from, Math.min(chunk.to(i), from + room));
-                if (due.count() >= maxOffsets) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    private long earliest(int c) {
-        if (earliest[c] == UNKNOWN) {
-            earliest[c] = chunk(c).smallestNotBeforeAbove(-1);
-        }
-        return earliest[c];
-    }
-
-    private RunChunk chunk(int c) {
-        RunChunk chunk = chunks[c];
-        if (chunk == null) {
-            throw new IndexOutOfBoundsException(c);
-        }
-        return chunk;
-    }
-
-    /** Returns the chunk that contains an offset or to which it would be added. */
-    private int chunkFor(long offset) {
-        if (used > 0 && lows[used - 1] <= offset) {
-            return used - 1;
-        }
-        int found = Arrays.binarySearch(lows, 0, used, offset);
-        return found >= 0 ? found : Math.max(0, -found - 2);
+        return chunks.size();
     }
 
     private void checkFree(int c, int at, long from, long to) {
-        RunChunk chunk = chunk(c);
+        RunChunk chunk = chunks.get(c);
         boolean afterPrevious = at == 0 || chunk.to(at - 1) <= from;
         long next =
-                at < chunk.size() ? chunk.from(at) : c + 1 < used ? lows[c + 1] : Long.MAX_VALUE;
+                at < chunk.size()
+                        ? chunk.from(at)
+                        : c + 1 < chunks.size() ? chunks.firstOffset(c + 1) : Long.MAX_VALUE;
         Invariant.check(
                 afterPrevious && to <= next, "offsets from %d to %d are already waiting", from, to);
     }
 
     private boolean joined(int c, int at, long from, long to, int attempts, long notBeforeMs) {
-        RunChunk chunk = chunk(c);
+        RunChunk chunk = chunks.get(c);
         boolean left =
                 at > 0
                         && chunk.to(at - 1) == from
@@ -342,19 +254,19 @@ final class WaitingRuns {
     }
 
     private void insert(int c, int at, long from, long to, int attempts, long notBeforeMs) {
-        if (!chunk(c).isFull()) {
-            chunk(c).insert(at, from, to, attempts, notBeforeMs);
-            touched(c);
-        } else if (c == used - 1 && at == RunChunk.CAPACITY) {
+        if (!chunks.get(c).isFull()) {
+            chunks.get(c).insert(at, from, to, attempts, notBeforeMs);
+            chunks.touched(c);
+        } else if (c == chunks.size() - 1 && at == RunChunk.CAPACITY) {
             // Starting a new chunk keeps the previous one full. After a restart, many scattered
             // offsets are added in order and need full chunks.
-            addChunk(used, new RunChunk(FIRST_ROOM));
-            insert(used - 1, 0, from, to, attempts, notBeforeMs);
+            chunks.add(chunks.size(), new RunChunk(FIRST_ROOM));
+            insert(chunks.size() - 1, 0, from, to, attempts, notBeforeMs);
         } else {
-            addChunk(c + 1, chunk(c).split());
-            touched(c);
-            touched(c + 1);
-            int half = chunk(c).size();
+            chunks.add(c + 1, chunks.get(c).split());
+            chunks.touched(c);
+            chunks.touched(c + 1);
+            int half = chunks.get(c).size();
             insert(
                     at > half ? c + 1 : c,
                     at > half ? at - half : at,
@@ -366,7 +278,7 @@ final class WaitingRuns {
     }
 
     private void cut(int c, int run, long from, long to) {
-        RunChunk chunk = chunk(c);
+        RunChunk chunk = chunks.get(c);
         long runFrom = chunk.from(run);
         long runTo = chunk.to(run);
         if (runFrom == from && runTo == to) {
@@ -380,53 +292,14 @@ final class WaitingRuns {
             }
         }
         if (chunk.size() == 0) {
-            removeChunk(c);
+            chunks.remove(c);
         } else {
-            touched(c);
+            chunks.touched(c);
         }
-    }
-
-    private void addChunk(int c, RunChunk chunk) {
-        if (used == lows.length) {
-            chunks = Arrays.copyOf(chunks, used * 2);
-            lows = Arrays.copyOf(lows, used * 2);
-            earliest = Arrays.copyOf(earliest, used * 2);
-            upcoming = Arrays.copyOf(upcoming, used * 2);
-        }
-        move(c, c + 1, used - c);
-        used++;
-        chunks[c] = chunk;
-        lows[c] = Long.MAX_VALUE;
-    }
-
-    private void removeChunk(int c) {
-        move(c + 1, c, used - c - 1);
-        used--;
-        chunks[used] = null;
-        forgetFrom(c);
-    }
-
-    private void move(int source, int target, int length) {
-        System.arraycopy(chunks, source, chunks, target, length);
-        System.arraycopy(lows, source, lows, target, length);
-        System.arraycopy(earliest, source, earliest, target, length);
-        System.arraycopy(upcoming, source, upcoming, target, length);
-    }
-
-    private void touched(int c) {
-        lows[c] = chunk(c).from(0);
-        earliest[c] = UNKNOWN;
-        upcoming[c] = UNKNOWN;
-        forgetFrom(c);
-    }
-
-    private void forgetFrom(int c) {
-        nextUpcomingMs = UNKNOWN;
-        idleChunks = Math.min(idleChunks, c);
     }
 
     /** Estimates the heap, with a snapshot. The first chunk counts as a fixed cost of the group. */
     long heapBytes() {
-        return Math.max(0, used - 1) * 36L * RunChunk.CAPACITY;
+        return Math.max(0, chunks.size() - 1) * 36L * RunChunk.CAPACITY;
     }
 }
