@@ -55,7 +55,8 @@ final class DeadLetters {
         List<AttemptRange> last = new ArrayList<>();
         group.inFlight()
                 .forEach(delivery -> {
-                    OffsetRanges held = group.locks().unlocked(GroupState.liveRanges(delivery));
+                    OffsetRanges held =
+                            group.locks().unlocked(MessagesInFlight.liveRanges(delivery));
                     TakeBack.visitAttempted(
                             delivery, held.minus(held.below(lowMark)), collector(group, last));
                 });

@@ -4,9 +4,6 @@ import io.hadron.core.consumer.ConsumerEntry.Delivered;
 import io.hadron.core.consumer.GroupTally.Count;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.model.OnFailure;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * The durable state of a group. It changes only by applying log entries. An offset below the head
@@ -22,13 +19,11 @@ final class GroupState {
     private long head;
     private boolean paused;
     private long nextNumber = 1;
-    private long inFlightCount;
-    private final DeliveryTable inFlight = new DeliveryTable();
     private final WaitingRuns waiting = new WaitingRuns();
     private final HeldBack heldBack = new HeldBack(waiting);
     private final DeadLetterQueue letters = new DeadLetterQueue();
     private final GroupTally tally = new GroupTally();
-    private final LockTable locks = new LockTable();
+    private final MessagesInFlight inFlight = new MessagesInFlight(waiting, heldBack, tally);
 
     GroupState(ObjectId id, long revision, GroupSettings settings, long head) {
         Invariant.check(head >= 0, "invalid head %d", head);
@@ -67,11 +62,11 @@ final class GroupState {
     }
 
     long inFlightCount() {
-        return inFlightCount;
+        return inFlight.count();
     }
 
     DeliveryTable inFlight() {
-        return inFlight;
+        return inFlight.deliveries();
     }
 
     WaitingRuns waiting() {
@@ -91,7 +86,7 @@ final class GroupState {
     }
 
     LockTable locks() {
-        return locks;
+        return inFlight.locks();
     }
 
     /**
@@ -99,7 +94,7 @@ final class GroupState {
      * earlier epochs are included.
      */
     long unfinished() {
-        return inFlightCount
+        return inFlight.count()
                 + waiting.count()
                 + letters.count()
                 + Math.max(0, heldBack.delayed().count() - ConsumerLimits.FREE_DELAYED);
@@ -143,7 +138,6 @@ final class GroupState {
         }
         nextNumber++;
         inFlight.add(delivery);
-        inFlightCount += delivery.liveCount();
         tally.add(Count.DELIVERED, delivery.liveCount());
     }
 
@@ -190,51 +184,12 @@ final class GroupState {
 
     /** Applies one item of a {@link ConsumerEntry.Settled} entry. */
     void settled(ConsumerEntry.SettledItem item) {
-        OffsetRanges ranges = item.ranges();
-        Delivery delivery = inFlight.require(item.number());
-        if (item.kind() == ConsumerEntry.SettledKind.TAKEN) {
-            delivery.take(ranges);
-            return;
-        }
-        switch (item.kind()) {
-            case ACKED -> {
-                tally.add(Count.ACKED, ranges.count());
-                for (int i = 0; i < ranges.size(); i++) {
-                    delivery.rememberAcked(ranges.from(i), ranges.to(i));
-                }
-            }
-            case REJECTED -> tally.add(Count.REJECTED, ranges.count());
-            case REJECTED_TO_DEAD_LETTER -> {
-                tally.add(Count.REJECTED, ranges.count());
-                wait(delivery, ranges, 0);
-            }
-            case RETRY -> {
-                tally.add(Count.NACKED, ranges.count());
-                wait(delivery, ranges, item.notBeforeMs());
-            }
-            case TAKEN -> throw new IllegalStateException("handled above");
-        }
-        leave(delivery, ranges);
-        if (item.kind() != ConsumerEntry.SettledKind.RETRY || settings.byKey() == OnFailure.SKIP) {
-            heldBack.leave(ranges);
-        }
+        inFlight.settled(item, settings);
     }
 
     /** Applies one item of a {@link ConsumerEntry.Returned} entry. */
     void returned(ConsumerEntry.ReturnedItem item, ConsumerEntry.ReturnCause cause) {
-        Delivery delivery = inFlight.require(item.number());
-        OffsetRanges ranges = item.ranges().isEmpty() ? liveRanges(delivery) : item.ranges();
-        wait(delivery, ranges, 0);
-        if (cause == ConsumerEntry.ReturnCause.TIMED_OUT && settings.byKey() == OnFailure.SKIP) {
-            heldBack.leave(ranges.minus(delivery.bufferedIn(ranges)));
-        }
-        leave(delivery, ranges);
-        tally.add(
-                switch (cause) {
-                    case MEMBER_GONE -> Count.RETURNED;
-                    case TIMED_OUT -> Count.TIMED_OUT;
-                },
-                ranges.count());
+        inFlight.returned(item, cause, settings);
     }
 
     void deadLettering(ConsumerEntry.GivenUpMessages entry) {
@@ -292,7 +247,7 @@ final class GroupState {
     private boolean outstandingIn(long from, long to) {
         boolean[] found = {false};
         waiting.visit(from, to, (a, b, attempts, notBeforeMs) -> found[0] = true);
-        inFlight.forEach(delivery -> found[0] |= delivery.liveIn(from, to) > 0);
+        inFlight().forEach(delivery -> found[0] |= delivery.liveIn(from, to) > 0);
         return found[0];
     }
 
@@ -314,10 +269,8 @@ final class GroupState {
         epoch = newEpoch;
         head = offset;
         inFlight.clear();
-        inFlightCount = 0;
         waiting.clear();
         heldBack.clear();
-        locks.drop(0, Long.MAX_VALUE);
     }
 
     void pauseChanged(boolean nowPaused) {
@@ -355,53 +308,15 @@ final class GroupState {
     }
 
     void locked(ConsumerEntry.Locked entry) {
-        OffsetRanges ranges = entry.ranges();
-        Delivery delivery = inFlight.require(entry.number());
-        Invariant.check(delivery.holds(ranges), "locked offsets %s are not all live", ranges);
-        delivery.take(ranges);
-        for (int i = 0; i < ranges.size(); i++) {
-            locks.add(
-                    new LockTable.Lock(
-                            entry.transaction(), entry.number(), ranges.from(i), ranges.to(i)));
-        }
+        inFlight.locked(entry);
     }
 
     void unlocked(ConsumerEntry.Unlocked entry) {
-        for (LockTable.Lock lock : locks.of(entry.transaction())) {
-            locks.remove(lock);
-            OffsetRanges ranges = lock.offsets();
-            switch (entry.ending()) {
-                case COMMITTED ->
-                        settled(
-                                new ConsumerEntry.SettledItem(
-                                        lock.number(), ConsumerEntry.SettledKind.ACKED, ranges, 0));
-                case WITHDRAWN -> {}
-                case REVOKED ->
-                        returned(
-                                new ConsumerEntry.ReturnedItem(lock.number(), ranges),
-                                ConsumerEntry.ReturnCause.TIMED_OUT);
-                case LOST -> {
-                    Delivery delivery = inFlight.require(lock.number());
-                    delivery.visitLive(
-                            lock.from(),
-                            lock.to(),
-                            (from, to, attempts, none) -> waiting.add(from, to, attempts - 1, 0));
-                    leave(delivery, ranges);
-                    tally.add(Count.RETURNED, ranges.count());
-                }
-            }
-        }
+        inFlight.unlocked(entry, settings);
     }
 
     void termStarted() {
-        List<Delivery> all = new ArrayList<>();
-        inFlight.forEach(all::add);
-        for (Delivery delivery : all) {
-            OffsetRanges ranges = locks.unlocked(liveRanges(delivery));
-            wait(delivery, ranges, 0);
-            leave(delivery, ranges);
-            tally.add(Count.RETURNED, ranges.count());
-        }
+        inFlight.returnUnlocked();
     }
 
     /** Restores the fields of a snapshot that the constructor does not set. */
@@ -417,57 +332,14 @@ final class GroupState {
                 "delivery %d has a number that was not assigned yet",
                 delivery.number());
         inFlight.add(delivery);
-        inFlightCount += delivery.liveCount();
         Invariant.check(
-                inFlightCount <= GroupSettings.COUNT_LIMIT,
+                inFlight.count() <= GroupSettings.COUNT_LIMIT,
                 "%d messages in flight are too many",
-                inFlightCount);
-    }
-
-    private void wait(Delivery delivery, OffsetRanges ranges, long notBeforeMs) {
-        for (int i = 0; i < ranges.size(); i++) {
-            delivery.visitLive(
-                    ranges.from(i),
-                    ranges.to(i),
-                    (from, to, attempts, none) -> waiting.add(from, to, attempts, notBeforeMs));
-        }
-    }
-
-    private void leave(Delivery delivery, OffsetRanges ranges) {
-        for (int i = 0; i < ranges.size(); i++) {
-            delivery.clear(ranges.from(i), ranges.to(i));
-        }
-        inFlightCount -= ranges.count();
-        if (delivery.liveCount() == 0) {
-            inFlight.remove(delivery.number());
-        }
-    }
-
-    static OffsetRanges liveRanges(Delivery delivery) {
-        OffsetRanges.Builder live = OffsetRanges.builder();
-        delivery.visitLive((from, to, attempts, none) -> live.add(from, to));
-        return live.build();
+                inFlight.count());
     }
 
     /** Finishes the offsets in {@code [from, to)} that are in flight or wait for redelivery. */
     private long drop(long from, long to) {
-        return waiting.removeAny(from, to) + dropInFlight(from, to) + heldBack.drop(from, to);
-    }
-
-    private long dropInFlight(long from, long to) {
-        locks.drop(from, to);
-        List<Delivery> touched = new ArrayList<>();
-        inFlight.forEach(delivery -> {
-            if (delivery.liveIn(from, to) > 0) {
-                touched.add(delivery);
-            }
-        });
-        long before = inFlightCount;
-        for (Delivery delivery : touched) {
-            OffsetRanges.Builder live = OffsetRanges.builder();
-            delivery.visitLive(from, to, (a, b, attempts, none) -> live.add(a, b));
-            leave(delivery, live.build());
-        }
-        return before - inFlightCount;
+        return waiting.removeAny(from, to) + inFlight.drop(from, to) + heldBack.drop(from, to);
     }
 }

@@ -20,7 +20,8 @@ final class TakeBack {
                 .forEach(delivery -> {
                     if (delivery.member() == member
                             && delivery.liveCount() > group.locks().countOf(delivery.number())) {
-                        OffsetRanges held = group.locks().unlocked(GroupState.liveRanges(delivery));
+                        OffsetRanges held =
+                                group.locks().unlocked(MessagesInFlight.liveRanges(delivery));
                         items.add(item(delivery, held));
                         visitAttempted(delivery, held, collector);
                     }
@@ -30,7 +31,7 @@ final class TakeBack {
 
     /** Takes back the given offsets, as far as they are still in the member's buffer. */
     static void buffered(Turn turn, GroupState group, Delivery delivery, OffsetRanges ranges) {
-        OffsetRanges live = ranges.minus(ranges.minus(GroupState.liveRanges(delivery)));
+        OffsetRanges live = ranges.minus(ranges.minus(MessagesInFlight.liveRanges(delivery)));
         OffsetRanges back = group.locks().unlocked(delivery.bufferedIn(live));
         if (!back.isEmpty()) {
             decide(turn, group, ReturnCause.MEMBER_GONE, List.of(item(delivery, back)), List.of());
