@@ -6,9 +6,6 @@ import io.hadron.core.replication.PeerMessage.EntriesAck;
 import io.hadron.core.replication.PeerMessage.FenceRequest;
 import io.hadron.core.replication.PeerMessage.Report;
 import io.hadron.core.replication.PeerProgress.State;
-import io.hadron.core.replication.ReplicationEffect.AllAdvanced;
-import io.hadron.core.replication.ReplicationEffect.LearnerCaughtUp;
-import io.hadron.core.replication.ReplicationEffect.ReplicaDamaged;
 import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.core.replication.ReplicationInput.EntriesRead;
 import io.hadron.core.replication.ReplicationInput.StateRead;
@@ -18,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's side of replication in one term, before and after the term is established. It keeps
- * a session with each peer, sends entries within the push window, and derives the committed end
- * from the acknowledgements.
+ * a session with each peer, sends entries within the push window, and passes the acknowledgements
+ * to the {@link TermQuorum}.
  */
 final class LeaderProgress {
 
@@ -35,30 +32,19 @@ final class LeaderProgress {
     private static final int OFFER_PATIENCE_TICKS = 50;
 
     private static final int MAX_REPEAT_TICKS = 16;
-    private static final int REMIND_TICKS = 10;
-
-    /**
-     * The longest interval between reminders of a damaged replica. The interval grows because the
-     * controller may have reasons not to act yet.
-     */
-    private static final int MAX_DAMAGE_REMIND_TICKS = 32 * REMIND_TICKS;
 
     private final ReplicaContext context;
     private final ReplicaLog log;
     private final EntryPusher pusher;
+    private final TermQuorum quorum;
     private final long term;
-    private Designated designation;
     private List<PeerProgress> peers = new ArrayList<>();
-    private @Nullable CommitIndex commit;
-    private boolean established;
-    private long allEnd;
-    private int ticks;
 
     LeaderProgress(ReplicaContext context, Designated designation) {
         this.context = context;
         this.log = context.log;
         this.term = designation.term();
-        this.designation = designation;
+        this.quorum = new TermQuorum(context, designation);
         this.pusher = new EntryPusher(context, term);
     }
 
@@ -67,7 +53,7 @@ final class LeaderProgress {
      * the term and after each change of the learners.
      */
     void designate(Designated changed) {
-        designation = changed;
+        quorum.designate(changed);
         var before = peers;
         peers = new ArrayList<>();
         join(before, changed.replicas());
@@ -76,9 +62,11 @@ final class LeaderProgress {
         for (PeerProgress peer : peers) {
             peer.streams =
                     changed.replicas().contains(peer.id) || changed.learners().contains(peer.id);
-            setLearner(peer, changed.learners().contains(peer.id));
+            if (quorum.setLearner(peer, changed.learners().contains(peer.id))) {
+                ask(peer);
+            }
         }
-        advance();
+        quorum.advance();
     }
 
     private void join(List<PeerProgress> before, ReplicaSet set) {
@@ -90,41 +78,11 @@ final class LeaderProgress {
             if (peer == null) {
                 peer = new PeerProgress(id);
                 peer.patience = PATIENCE_TICKS;
-                peer.learner = designation.learners().contains(id);
-                peer.learnerTarget = learnerTarget();
+                quorum.admit(peer);
                 ask(peer);
             }
             peers.add(peer);
         }
-    }
-
-    private void setLearner(PeerProgress peer, boolean learner) {
-        if (learner && !peer.learner) {
-            // A new learner has lost data, so its earlier acknowledgements are void.
-            peer.learner = true;
-            peer.damaged = false;
-            peer.caughtUp = false;
-            peer.acked = 0;
-            peer.learnerTarget = learnerTarget();
-            if (commit != null) {
-                commit.forget(peer.id);
-            }
-            ask(peer);
-        }
-        peer.learner = learner;
-        if (commit != null) {
-            commit.count(peer.id, !learner && !peer.damaged);
-        }
-    }
-
-    /**
-     * Returns the end that a learner must reach before it may count: all entries committed so far,
-     * and the term-start batch.
-     */
-    private long learnerTarget() {
-        return commit == null
-                ? log.committedEnd()
-                : Math.max(log.committedEnd(), commit.termStart() + 1);
     }
 
     /** Starts a new session with a peer, or marks the peer as down if it is not connected. */
@@ -150,11 +108,7 @@ final class LeaderProgress {
      * term-start batch appended.
      */
     void begin(long termStart) {
-        commit = new CommitIndex(designation.replicas(), termStart);
-        for (PeerProgress peer : peers) {
-            commit.count(peer.id, !peer.learner && !peer.damaged);
-            peer.learnerTarget = Math.max(peer.learnerTarget, termStart + 1);
-        }
+        quorum.begin(termStart, peers);
         for (PeerProgress peer : peers) {
             if (peer.state == State.KNOWN) {
                 stream(peer);
@@ -163,10 +117,9 @@ final class LeaderProgress {
     }
 
     void establish() {
-        established = true;
         pusher.establish();
-        advance();
-        peers.forEach(this::learn);
+        quorum.establish();
+        peers.forEach(quorum::learn);
     }
 
     void peerUp(NodeId id) {
@@ -217,7 +170,7 @@ final class LeaderProgress {
 
     private void stream(PeerProgress peer) {
         Report report = peer.report;
-        if (commit == null || !peer.streams || report == null) {
+        if (!quorum.hasBegun() || !peer.streams || report == null) {
             return;
         }
         long shared =
@@ -227,40 +180,13 @@ final class LeaderProgress {
         // Below the low mark the terms are gone, so the logs cannot be compared. The reported end
         // must do.
         long proven = shared < log.lowMark() ? report.endOffset() : shared;
-        if (proven < peer.ackedBefore && !peer.learner) {
-            damaged(peer, commit, proven);
-        } else if (proven < peer.ackedBefore) {
-            forgotten(peer, commit);
-        }
+        quorum.checkForLoss(peer, proven);
         pusher.begin(peer, shared);
-    }
-
-    private void damaged(PeerProgress peer, CommitIndex commit, long reported) {
-        peer.damaged = true;
-        peer.damage = new ReplicaDamaged(term, peer.id, peer.ackedBefore, reported);
-        peer.damageRepeat = REMIND_TICKS;
-        peer.damageDue = ticks + REMIND_TICKS;
-        context.emit(peer.damage);
-        forgotten(peer, commit);
-        commit.count(peer.id, false);
-    }
-
-    /**
-     * Voids all acknowledgements of a peer that has lost data. For a learner this is harmless, as
-     * nothing relied on them: it may have deleted its copy and started again.
-     */
-    private void forgotten(PeerProgress peer, CommitIndex commit) {
-        peer.caughtUp = false;
-        peer.learnerTarget = learnerTarget();
-        peer.acked = 0;
-        peer.ackedBefore = 0;
-        peer.rewind(0);
-        commit.forget(peer.id);
     }
 
     void acked(NodeId from, EntriesAck ack) {
         PeerProgress peer = find(peers, from);
-        if (peer == null || peer.session != ack.session() || commit == null) {
+        if (peer == null || peer.session != ack.session() || !quorum.hasBegun()) {
             return;
         }
         long end = ack.verifiedEnd();
@@ -282,30 +208,16 @@ final class LeaderProgress {
             peer.acked = end;
             held(peer.id, end);
         }
-        learn(peer);
+        quorum.learn(peer);
     }
 
     /** Registers that a replica, possibly this one, durably holds the log up to {@code end}. */
     void held(NodeId replica, long end) {
-        if (commit != null && commit.persisted(replica, end)) {
-            advance();
-        }
+        quorum.held(replica, end);
     }
 
     boolean startIsHeld() {
-        return commit != null && commit.majorityEnd() >= 0;
-    }
-
-    private void advance() {
-        if (!established || commit == null) {
-            return;
-        }
-        log.commit(commit.majorityEnd());
-        long all = Math.min(commit.commonEnd(), log.committedEnd());
-        if (all > allEnd) {
-            allEnd = all;
-            context.emit(new AllAdvanced(all));
-        }
+        return quorum.startIsHeld();
     }
 
     /** Requests the next entries for all peers with room in their push window. */
@@ -319,7 +231,7 @@ final class LeaderProgress {
         PeerProgress peer = find(peers, read.to());
         if (peer != null) {
             pusher.entriesRead(peer, read);
-            learn(peer);
+            quorum.learn(peer);
         }
     }
 
@@ -345,35 +257,8 @@ final class LeaderProgress {
         }
     }
 
-    /**
-     * Whether the set has no majority without its learners, so that the term could never be
-     * established. In that case a learner may count as soon as it holds the term-start batch: a log
-     * with this batch also contains all entries that earlier terms committed.
-     */
-    private boolean needsLearners() {
-        int counted = 0;
-        for (NodeId member : designation.replicas().members()) {
-            counted += designation.learners().contains(member) ? 0 : 1;
-        }
-        return counted < designation.replicas().majority();
-    }
-
-    /** Reports a learner to the controller once it has caught up with the log. */
-    private void learn(PeerProgress peer) {
-        if (commit != null
-                && (established || (designation.replicas().contains(peer.id) && needsLearners()))
-                && peer.learner
-                && !peer.caughtUp
-                && peer.state == State.STREAMING
-                && peer.sessionAcked >= peer.learnerTarget
-                && peer.next == log.endOffset()) {
-            peer.caughtUp = true;
-            context.emit(new LearnerCaughtUp(term, peer.id));
-        }
-    }
-
     void tick() {
-        ticks++;
+        quorum.tick();
         for (PeerProgress peer : peers) {
             switch (peer.state) {
                 case DOWN, KNOWN -> {}
@@ -392,11 +277,11 @@ final class LeaderProgress {
                     } else {
                         pusher.push(peer);
                         pusher.notice(peer);
-                        learn(peer);
+                        quorum.learn(peer);
                     }
                 }
             }
-            remind(peer);
+            quorum.remind(peer);
         }
     }
 
@@ -406,17 +291,6 @@ final class LeaderProgress {
             peer.nextRepeat = Math.min(2 * peer.nextRepeat, MAX_REPEAT_TICKS);
             peer.openQuestions++;
             context.send(peer.id, new FenceRequest(term, peer.session));
-        }
-    }
-
-    private void remind(PeerProgress peer) {
-        if (peer.damaged && peer.damage != null && ticks >= peer.damageDue) {
-            peer.damageRepeat = Math.min(2 * peer.damageRepeat, MAX_DAMAGE_REMIND_TICKS);
-            peer.damageDue = ticks + peer.damageRepeat;
-            context.emit(peer.damage);
-        }
-        if (ticks % REMIND_TICKS == 0 && peer.learner && peer.caughtUp) {
-            context.emit(new LearnerCaughtUp(term, peer.id));
         }
     }
 
@@ -464,6 +338,6 @@ final class LeaderProgress {
 
     @Override
     public String toString() {
-        return "commit=" + commit + ", peers=" + peers;
+        return quorum + ", peers=" + peers;
     }
 }
