@@ -1,8 +1,11 @@
 package io.hadron.control.log;
 
+import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.replication.ReplicationEffect;
 import io.hadron.core.replication.ReplicationInput;
+import io.hadron.proto.batch.RecordBatchLayout;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -62,6 +65,23 @@ record LogEffects(
             case ReplicationEffect.AllAdvanced all -> news.durableOnAll(all.endOffset());
             case ReplicationEffect.StopServing stop -> log.stopped(stop.reason(), null);
         }
+    }
+
+    /** Writes a batch of this leader, with offset and term in its header. */
+    void appendOwn(
+            ReplicationEffect.Append append, Payload payload, boolean control, Runnable durable) {
+        long base = append.baseOffset();
+        long last = base + append.count() - 1;
+        ByteBuffer bytes = payload.bytes();
+        LogDisk.stamp(bytes, base, append.term());
+        long maxTimestamp = bytes.getLong(RecordBatchLayout.MAX_TIMESTAMP);
+        disk.append(
+                new StoredBatch(base, last, control, maxTimestamp, payload),
+                () -> {
+                    durable.run();
+                    log.persisted(last + 1);
+                });
+        news.appended(last + 1);
     }
 
     private void append(ReplicationEffect.AppendEntries append) {

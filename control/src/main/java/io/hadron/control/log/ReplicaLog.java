@@ -4,12 +4,9 @@ import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.HeapOverfilledException;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.shard.Tail;
-import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.Backlog;
-import io.hadron.core.replication.ContradictionException;
 import io.hadron.core.replication.LogSummary;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicationEffect;
@@ -17,16 +14,11 @@ import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.core.replication.ReplicationMachine;
 import io.hadron.core.replication.StopReason;
-import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Shard thread only.
  */
 public final class ReplicaLog {
-    private static final ReplicationInput REPLICATE = new ReplicationInput.Replicate();
 
     private final long group;
     private final boolean cached;
@@ -48,17 +39,12 @@ public final class ReplicaLog {
     private final LogSender sender;
     private final DamageWatch damage;
     private final GivenUp givenUp;
-    private final Runnable turnEnd = this::endTurn;
-    private final RestlessLogs.Ticked ticked = this::tick;
-    private final Deque<ReplicationInput> later = new ArrayDeque<>(0);
-    private final Set<NodeId> members = new TreeSet<>();
     private final FullDisk fullDisk = new FullDisk();
     private final Incoming incoming;
     private final LogEffects effects;
     private final CommitNews news;
-    private boolean stepping;
-    private boolean turnEndQueued;
-    private boolean closed;
+    private final ReplicationLoop loop;
+    private final OtherReplicas others = new OtherReplicas();
 
     /**
      * Opens the group's log from disk.
@@ -89,6 +75,7 @@ public final class ReplicaLog {
         this.news = new CommitNews(this.listener, shard, copies, shard::nanoTime);
         this.damage = new DamageWatch(this, shard, services);
         this.effects = new LogEffects(this, services, disk, sender, incoming, this.listener, news);
+        this.loop = new ReplicationLoop(this, machine, effects);
         disk.keepTail(cached);
     }
 
@@ -130,7 +117,7 @@ public final class ReplicaLog {
     /** Reports that an entry of this log failed its check. */
     public void damaged(ReadResult.Damaged found) {
         shard.checkThread();
-        damage.found(found, members.size());
+        damage.found(found, others.size());
     }
 
     /**
@@ -139,7 +126,7 @@ public final class ReplicaLog {
      */
     public void useless(String why) {
         shard.checkThread();
-        damage.useless(why, members.size());
+        damage.useless(why, others.size());
     }
 
     /** Whether a damaged copy is being replaced. */
@@ -150,29 +137,19 @@ public final class ReplicaLog {
     /** Applies the controller's designation of leader and followers. */
     public void designated(Designated designation) {
         shard.checkThread();
-        Set<NodeId> now = new TreeSet<>(designation.replicas().members());
-        now.addAll(designation.learners().members());
-        now.addAll(designation.establishedReplicas().members());
-        now.remove(services.self());
-        for (NodeId peer : now) {
-            if (!members.contains(peer)) { // known members are updated by peer()
-                boolean up = services.peers().isUp(peer);
-                step(up ? new ReplicationInput.PeerUp(peer) : new ReplicationInput.PeerDown(peer));
-            }
-        }
-        members.clear();
-        members.addAll(now);
+        others.update(
+                designation, services.self(), peer -> stepPeer(peer, services.peers().isUp(peer)));
         fullDisk.established(designation.establishedTerm());
-        disk.keepTail(cached || !members.isEmpty());
+        disk.keepTail(cached || !others.isEmpty());
         RuntimeException bad = givenUp.designated(designation);
         if (bad instanceof HeapOverfilledException) {
             fail(StopReason.TOO_LARGE, bad);
         } else if (bad != null) {
             fail(StopReason.DAMAGED, bad);
-            damage.found(new ReadResult.Damaged(disk.lowMark(), bad.toString()), members.size());
+            damage.found(new ReadResult.Damaged(disk.lowMark(), bad.toString()), others.size());
         } else {
             step(designation);
-            damage.hasOthers(members.size());
+            damage.hasOthers(others.size());
         }
     }
 
@@ -183,17 +160,21 @@ public final class ReplicaLog {
 
     /** Reports that a node was connected or disconnected. */
     public void peer(NodeId peer, boolean up) {
-        if (!closed && members.contains(peer)) {
+        if (!loop.isClosed() && others.contains(peer)) {
             sender.peerChanged(peer);
-            step(up ? new ReplicationInput.PeerUp(peer) : new ReplicationInput.PeerDown(peer));
+            stepPeer(peer, up);
         }
+    }
+
+    private void stepPeer(NodeId peer, boolean up) {
+        step(up ? new ReplicationInput.PeerUp(peer) : new ReplicationInput.PeerDown(peer));
     }
 
     /** Handles a message of another replica; takes over its payload. */
     public void received(NodeId from, PeerMessage message, PeerPayload checked) {
         incoming.take(checked);
         try {
-            if (!closed && !damage.isMuteIn(message.term()) && incoming.isComplete(from)) {
+            if (!loop.isClosed() && !damage.isMuteIn(message.term()) && incoming.isComplete(from)) {
                 boolean full = cached && shard.store().health().space() == SpaceState.FULL;
                 PeerMessage taken =
                         full
@@ -213,81 +194,18 @@ public final class ReplicaLog {
 
     /** Feeds an input to the replication machine and carries out the effects. */
     public void step(ReplicationInput input) {
-        shard.checkThread();
-        if (stepping) {
-            later.add(input); // called from within an effect: handled after the current input
-            return;
-        }
-        stepping = true;
-        ReplicationInput next = input;
-        do {
-            stepOne(next);
-        } while ((next = later.poll()) != null);
-        stepping = false;
-        sender.read();
-        queueTurnEnd();
-        if (!members.isEmpty() && machine.isRestless()) {
-            services.restless(shard).add(ticked);
-        }
-    }
-
-    /** Carries out one input. An error caused by a peer's message stops only this group. */
-    private void stepOne(ReplicationInput input) {
-        try {
-            List<ReplicationEffect> effects = machine.step(input);
-            if (input instanceof ReplicationInput.Received) {
-                performHeard(effects);
-            } else {
-                effects.forEach(this.effects::perform);
-            }
-        } catch (ContradictionException e) {
-            fail(StopReason.CONTRADICTED, e);
-        }
-    }
-
-    private void performHeard(List<ReplicationEffect> effects) {
-        try {
-            effects.forEach(this.effects::perform);
-        } catch (InvariantViolation | IllegalArgumentException e) {
-            fail(StopReason.CONTRADICTED, e);
-        } catch (HeapOverfilledException e) {
-            fail(StopReason.TOO_LARGE, e);
-        }
-    }
-
-    private void queueTurnEnd() {
-        if (!turnEndQueued && !closed && !members.isEmpty()) {
-            turnEndQueued = true;
-            shard.atTurnEnd(turnEnd);
-        }
-    }
-
-    private void endTurn() {
-        // Each round may read and send entries, which can make room for more.
-        for (boolean more = !closed; more; more = sender.hasSent()) {
-            step(REPLICATE);
-        }
-        turnEndQueued = false; // reset last: the steps above must not queue another turn end
-    }
-
-    /** Wakes the machine. Returns false if it needs no further ticks. */
-    private boolean tick() {
-        if (closed || !machine.isRestless()) {
-            return false;
-        }
-        step(new ReplicationInput.ReplicationTick());
-        return !closed && machine.isRestless();
+        loop.step(input);
     }
 
     /** Reports a completed write to the machine, unless the log is closed. */
     void durable(ReplicationInput input) {
-        if (!closed) {
+        if (!loop.isClosed()) {
             step(input);
         }
     }
 
     /** Stops this replica after an error: notifies its owner and asks for another leader. */
-    private void fail(StopReason reason, RuntimeException why) {
+    void fail(StopReason reason, RuntimeException why) {
         List<ReplicationEffect> _ = machine.step(new ReplicationInput.Stop(reason));
         stopped(reason, why);
     }
@@ -338,25 +256,14 @@ public final class ReplicaLog {
                 instanceof ReplicationEffect.Append append)) {
             throw new IllegalStateException("the replication machine did not accept the append");
         }
-        long base = append.baseOffset();
-        long last = base + count - 1;
-        ByteBuffer bytes = payload.bytes();
-        LogDisk.stamp(bytes, base, append.term());
-        long maxTimestamp = bytes.getLong(RecordBatchLayout.MAX_TIMESTAMP);
-        disk.append(
-                new StoredBatch(base, last, control, maxTimestamp, payload),
-                () -> {
-                    durable.run();
-                    persisted(last + 1);
-                });
-        news.appended(last + 1);
-        queueTurnEnd();
-        return base;
+        effects.appendOwn(append, payload, control, durable);
+        loop.queueTurnEnd();
+        return append.baseOffset();
     }
 
     /** Reports that entries below this offset are on this node's disk. */
     void persisted(long end) {
-        if (closed) {
+        if (loop.isClosed()) {
             return;
         }
         step(new ReplicationInput.Persisted(end));
@@ -382,11 +289,10 @@ public final class ReplicaLog {
     /** Closes the log for good and frees its memory; the data on disk stays. */
     public void close(StopReason reason) {
         step(new ReplicationInput.Stop(reason));
-        closed = true;
+        loop.close();
         damage.close();
         givenUp.close();
         incoming.close();
-        services.restless(shard).remove(ticked);
         sender.close();
         disk.close();
     }
@@ -472,12 +378,12 @@ public final class ReplicaLog {
     }
 
     int others() {
-        return members.size();
+        return others.size();
     }
 
     /** Whether no other node has, or is getting, a copy of this log. */
     public boolean isAlone() {
-        return members.isEmpty();
+        return others.isEmpty();
     }
 
     public NodeId node() {
