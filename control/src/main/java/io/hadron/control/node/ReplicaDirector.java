@@ -7,12 +7,11 @@ import io.hadron.control.log.Arrivals;
 import io.hadron.control.log.MalformedMessageException;
 import io.hadron.control.log.PeerPayload;
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.node.ReplicaLifecycle.Told;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.Shard;
-import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
-import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerListener;
@@ -24,10 +23,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
 import io.hadron.core.replication.PeerMessage;
-import io.hadron.core.replication.ReplicaSet;
-import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.StopReason;
-import io.hadron.storage.StoreOp;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,41 +33,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens and closes the control groups of this node and passes on their designations, as the cluster
  * controller's events demand. Ignores all events before the one that registers this process. Data
  * is deleted only after a committed deletion.
  *
- * <p>Events arrive on the controller's apply thread and are passed to the shards. A consumer
- * controller lives on its partition's shard.
+ * <p>Events arrive on the controller's apply thread and are passed to the shards, where {@link
+ * ReplicaLifecycle} carries them out. A consumer controller lives on its partition's shard.
  */
 public final class ReplicaDirector implements ControllerListener {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaDirector.class);
-    private static final long REOPEN_MS = 5;
-    private static final int REOPEN_TRIES = 12_000;
 
     private final NodeId self;
     private final List<? extends Shard> shards;
     private final Partitions partitions;
-    private final GroupDirectory directory;
-    private final StreamServices streamServices;
-    private final ConsumerServices consumerServices;
     private final ReplicaPurges purges;
+    private final ReplicaLifecycle replicas;
     private final Map<Long, Shard> places = new ConcurrentHashMap<>();
-
-    /**
-     * Partitions that are closed while a damaged copy is dropped, with the control group of that
-     * copy.
-     */
-    private final Map<PartitionOf, Long> anew = new ConcurrentHashMap<>();
 
     private volatile long awaited = Long.MAX_VALUE;
     private volatile boolean registered;
-
-    private record PartitionOf(ObjectId stream, int partition) {}
 
     public ReplicaDirector(
             NodeId self,
@@ -85,10 +66,10 @@ public final class ReplicaDirector implements ControllerListener {
         this.self = self;
         this.shards = shards;
         this.partitions = partitions;
-        this.directory = directory;
-        this.streamServices = streamServices;
-        this.consumerServices = consumerServices;
         this.purges = new ReplicaPurges(self, sender, timer);
+        this.replicas =
+                new ReplicaLifecycle(
+                        partitions, directory, streamServices, consumerServices, purges);
     }
 
     /**
@@ -185,7 +166,7 @@ public final class ReplicaDirector implements ControllerListener {
                         Shard shard = shardOf(group.stream(), group.partition());
                         places.put(group.id().value(), shard);
                         Told told = new Told(group, stream, shard, isNeeded(state, group));
-                        shard.execute(() -> designate(told, REOPEN_TRIES));
+                        shard.execute(() -> replicas.designate(told));
                     }
                 });
     }
@@ -220,100 +201,6 @@ public final class ReplicaDirector implements ControllerListener {
     private Shard shardOf(ObjectId stream, int partition) {
         return shards.get(
                 Math.floorMod(Long.hashCode(stream.value() * 31 + partition), shards.size()));
-    }
-
-    private record Told(ControlGroup group, StreamInfo stream, Shard shard, boolean needed) {}
-
-    private void designate(Told told, int tries) {
-        ControlGroup group = told.group();
-        boolean wait =
-                purges.isUnderWay(group.id().value())
-                        || anew.containsKey(new PartitionOf(group.stream(), group.partition()));
-        ReplicaLog log = wait ? null : partitions.log(group.id().value());
-        if (log == null && told.needed() && !wait) {
-            log = open(group, told.stream(), told.shard());
-            wait = log == null; // the partition of this consumer controller is not open yet
-        }
-        if (wait && tries > 0) {
-            told.shard().schedule(REOPEN_MS, () -> designate(told, tries - 1));
-            return;
-        }
-        if (log != null) {
-            ReplicationInput.Designated designation =
-                    new ReplicationInput.Designated(
-                            group.term(),
-                            group.leader(),
-                            new ReplicaSet(group.replicas()),
-                            group.establishedTerm(),
-                            new ReplicaSet(group.establishedReplicas()),
-                            new ReplicaSet(group.learners()));
-            if (log.isToBeDropped(designation)) {
-                beginAnew(told);
-            } else {
-                log.designated(designation);
-            }
-        }
-    }
-
-    /**
-     * Drops a damaged copy and opens the group again, empty; the leader then sends it the whole
-     * log. Only the highest term seen is kept. This node is a learner in the new term, so no
-     * majority depends on its copy. If the group is a partition, its consumer controller is closed
-     * too, and opened again from its own disk state by its own designation, which waits for this.
-     */
-    private void beginAnew(Told told) {
-        ControlGroup group = told.group();
-        Shard shard = told.shard();
-        long id = group.id().value();
-        LOG.warn("control group {} drops its damaged copy in term {}", id, group.term());
-        PartitionOf place = new PartitionOf(group.stream(), group.partition());
-        anew.put(place, id);
-        close(id, StopReason.DEPOSED); // clients look for the new leader
-        shard.cutWrite();
-        shard.write(new StoreOp.DropLog(id));
-        shard.write(
-                ReplicaLog.fence(id, group.term()),
-                () -> {
-                    if (anew.remove(place)
-                            != null) { // false if the group was deleted in the meantime
-                        designate(told, REOPEN_TRIES);
-                    }
-                });
-    }
-
-    /**
-     * Opens a control group. Returns null if the partition of a consumer controller is not open.
-     * Shard thread only.
-     */
-    private @Nullable ReplicaLog open(ControlGroup group, StreamInfo stream, Shard shard) {
-        return switch (group.kind()) {
-            case SPC -> {
-                StreamController controller =
-                        new StreamController(
-                                new PartitionPlace(stream.id(), stream.name(), group.partition()),
-                                group.id().value(),
-                                stream.spec(),
-                                shard,
-                                streamServices);
-                if (controller.place().holdsDecisions()) {
-                    partitions.add(new TransactionController(controller, streamServices));
-                }
-                partitions.add(controller);
-                yield controller.log();
-            }
-            case SCC -> {
-                StreamController partition =
-                        partitions.partition(group.stream(), group.partition());
-                if (partition == null) {
-                    yield null;
-                }
-                ConsumerController controller =
-                        new ConsumerController(
-                                group.id().value(), partition, directory, consumerServices);
-                partitions.add(controller);
-                yield controller.log();
-            }
-        };
     }
 
     // ------------------------------------------------------------------ peers
@@ -423,26 +310,7 @@ public final class ReplicaDirector implements ControllerListener {
             // Uses the assigned shard even if the group is not open: it may be about to open.
             Shard place = places.remove(group);
             Shard shard = place == null ? shards.getFirst() : place;
-            shard.execute(() -> {
-                anew.values().remove(group);
-                close(group, StopReason.DELETED);
-                purges.drop(purge, shard);
-            });
-        }
-    }
-
-    /** Closes a group. A partition's consumer controller is closed with it. Shard thread only. */
-    private void close(long group, StopReason reason) {
-        StreamController partition = partitions.partition(group);
-        ConsumerController consumers =
-                partition == null ? partitions.consumers(group) : partitions.consumersOf(group);
-        if (consumers != null) {
-            partitions.remove(consumers);
-            consumers.close(reason);
-        }
-        if (partition != null) {
-            partitions.remove(partition);
-            partition.close(reason);
+            shard.execute(() -> replicas.delete(purge, shard));
         }
     }
 
@@ -460,7 +328,7 @@ public final class ReplicaDirector implements ControllerListener {
     public void close() {
         for (StreamController partition : List.copyOf(partitions.all())) {
             long group = partition.log().group();
-            partition.shard().execute(() -> close(group, StopReason.SHUTDOWN));
+            partition.shard().execute(() -> replicas.close(group, StopReason.SHUTDOWN));
         }
     }
 }
