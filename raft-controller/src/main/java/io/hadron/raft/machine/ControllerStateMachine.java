@@ -1,20 +1,11 @@
 package io.hadron.raft.machine;
 
-import io.hadron.core.cluster.MetadataCommand;
-import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.controller.ControllerListener;
-import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.state.MetadataState;
-import io.hadron.core.cluster.state.Transition;
-import io.hadron.raft.codec.CommandCodec;
-import io.hadron.raft.codec.OutcomeMessage;
-import io.hadron.storage.MetadataChange;
-import io.hadron.storage.MetadataImage;
 import io.hadron.storage.MetadataStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -37,36 +28,19 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the metadata machine on the Raft log. One write of the store changes both the state and its
- * place in the log, so a restart continues at the place in the store. A snapshot only syncs the
- * store.
- *
- * <p>Any failure while applying is fatal. Ratis would log the failure and continue, and the states
- * of the nodes would differ.
+ * The state machine that Ratis calls. It passes committed entries and fetched states to the {@link
+ * AppliedState}, and Ratis's notices to the {@link MachineEvents}.
  */
 public final class ControllerStateMachine extends BaseStateMachine {
-    private final MetadataStore store;
-    private final ControllerListener listener;
     private final MachineEvents events;
     private final StateInstaller installer;
     private final CommitWatch commits = new CommitWatch();
-    private final ImageServer images = new ImageServer(this::applied);
+    private final AppliedState applied;
+    private final ImageServer images;
 
-    /** Held during each use of the store. */
-    private final StateLock storeLock = new StateLock();
-
-    private volatile ImageServer.Applied applied;
     private volatile boolean closing;
-    private volatile boolean failed;
     private volatile Supplier<CompletableFuture<Void>> beforeFlush =
             () -> CompletableFuture.completedFuture(null);
-    private boolean firstSeen;
-
-    /**
-     * True from the installation of a fetched state until {@link #reinitialize}: the store is ahead
-     * of Ratis.
-     */
-    private volatile boolean jumped;
 
     /** The last applied entry when the store was opened; index -1 for an empty store. */
     private final TermIndex opened;
@@ -76,11 +50,16 @@ public final class ControllerStateMachine extends BaseStateMachine {
             ControllerListener listener,
             MachineEvents events,
             StateInstaller installer) {
-        this.store = store;
-        this.listener = listener;
         this.events = events;
         this.installer = installer;
-        this.applied = load();
+        this.applied =
+                new AppliedState(
+                        store,
+                        listener,
+                        events,
+                        this::updateLastAppliedTermIndex,
+                        this::setLastAppliedTermIndex);
+        this.images = new ImageServer(applied::current);
         this.opened = applied.place();
         if (opened.getIndex() >= 0) {
             setLastAppliedTermIndex(opened);
@@ -96,10 +75,6 @@ public final class ControllerStateMachine extends BaseStateMachine {
         return applied.place();
     }
 
-    private ImageServer.Applied applied() {
-        return applied;
-    }
-
     public TermIndex opened() {
         return opened;
     }
@@ -109,7 +84,7 @@ public final class ControllerStateMachine extends BaseStateMachine {
     }
 
     public StateLock lock() {
-        return storeLock;
+        return applied.lock();
     }
 
     /** After this call, it is no fault if Ratis closes this machine. */
@@ -123,13 +98,6 @@ public final class ControllerStateMachine extends BaseStateMachine {
      */
     void beforeFlush(Supplier<CompletableFuture<Void>> action) {
         beforeFlush = action;
-    }
-
-    private ImageServer.Applied load() {
-        MetadataImage image = store.load();
-        return new ImageServer.Applied(
-                StoredState.read(image.entries().values(), Math.max(0, image.appliedIndex())),
-                TermIndex.valueOf(image.appliedTerm(), image.appliedIndex()));
     }
 
     @Override
@@ -185,57 +153,7 @@ public final class ControllerStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext context) {
         endWatch(context);
-        LogEntryProto entry = context.getLogEntry();
-        storeLock.lock();
-        try {
-            if (entry.getIndex() <= applied.place().getIndex()) {
-                // A fetched state contains this entry already. No caller on this node waits for it.
-                return CompletableFuture.completedFuture(Message.EMPTY);
-            }
-            MetadataCommand command =
-                    CommandCodec.decode(
-                            entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-            Transition transition =
-                    MetadataMachine.apply(applied.state(), entry.getIndex(), command);
-            NewerLevelException.check(transition.state().featureLevel());
-            move(
-                    StoreChanges.of(transition),
-                    transition.state(),
-                    TermIndex.valueOf(entry),
-                    StoreChanges.guardsRecords(transition));
-            if (transition.events().stream()
-                    .anyMatch(MetadataEvent.NodeChanged.class::isInstance)) {
-                events.nodesChanged(transition.state());
-            }
-            if (!transition.events().isEmpty()) {
-                listener.onEvents(transition.state(), transition.events());
-            }
-            return CompletableFuture.completedFuture(new OutcomeMessage(transition.outcome()));
-        } catch (RuntimeException | IOException | Error failure) {
-            throw fatal(failure);
-        } finally {
-            storeLock.unlock();
-        }
-    }
-
-    private void move(
-            List<MetadataChange> changes, MetadataState state, TermIndex place, boolean sync)
-            throws IOException {
-        noteFirst();
-        store.apply(changes, place.getTerm(), place.getIndex());
-        if (sync) {
-            store.sync();
-        }
-        updateLastAppliedTermIndex(place);
-        applied = new ImageServer.Applied(state, place);
-        events.applied();
-    }
-
-    private void noteFirst() throws IOException {
-        if (!firstSeen) {
-            events.firstApply();
-            firstSeen = true;
-        }
+        return CompletableFuture.completedFuture(applied.apply(context.getLogEntry()));
     }
 
     /**
@@ -243,17 +161,7 @@ public final class ControllerStateMachine extends BaseStateMachine {
      */
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        storeLock.lock();
-        try {
-            if (index > applied.place().getIndex()) {
-                // All nodes count these entries, so equal places mean equal states.
-                move(List.of(), applied.state().at(index), TermIndex.valueOf(term, index), false);
-            }
-        } catch (RuntimeException | IOException | Error failure) {
-            throw fatal(failure);
-        } finally {
-            storeLock.unlock();
-        }
+        applied.skipTo(term, index);
     }
 
     /**
@@ -280,31 +188,14 @@ public final class ControllerStateMachine extends BaseStateMachine {
 
     /** Whether applying has failed. */
     public boolean hasFailed() {
-        return failed;
-    }
-
-    private IllegalStateException fatal(Throwable failure) {
-        failed = true;
-        events.fatal(failure);
-        return new IllegalStateException("applying failed: " + failure, failure);
+        return applied.hasFailed();
     }
 
     // ------------------------------------------------------------------ snapshots
 
     @Override
     public long takeSnapshot() {
-        storeLock.lock();
-        try {
-            if (jumped) {
-                return RaftLog.INVALID_LOG_INDEX;
-            }
-            store.sync();
-            return applied.place().getIndex();
-        } catch (RuntimeException | Error failure) {
-            throw fatal(failure);
-        } finally {
-            storeLock.unlock();
-        }
+        return applied.sync();
     }
 
     @Override
@@ -341,58 +232,12 @@ public final class ControllerStateMachine extends BaseStateMachine {
         if (place.getIndex() >= 0 && place.getIndex() + 1 >= firstInLog.getIndex()) {
             return CompletableFuture.completedFuture(place);
         }
-        if (jumped) {
+        if (applied.hasJumped()) {
             // Ratis must first load the last fetched state; the leader will ask again.
             return CompletableFuture.failedFuture(
                     new IOException("a fetched state is being loaded"));
         }
-        return installer.fetch(role).thenApply(fetched -> install(fetched, firstInLog));
-    }
-
-    /**
-     * Replaces the state in the store by a fetched one, in one write. Only then may Ratis drop the
-     * log. Ratis may still send older entries until {@link #reinitialize}; they are skipped.
-     */
-    private TermIndex install(ImageFetcher.Fetched fetched, TermIndex firstInLog) {
-        storeLock.lock();
-        try {
-            TermIndex place = fetched.place();
-            if (place.getIndex() <= applied.place().getIndex()) {
-                return applied.place();
-            }
-            if (place.getIndex() + 1 < firstInLog.getIndex()) {
-                throw new IllegalStateException(
-                        "the leader's state at " + place + " is older than its log");
-            }
-            requireReadable(fetched);
-            replace(StoreChanges.replacing(store.load(), fetched.entries()), place);
-            return place;
-        } finally {
-            storeLock.unlock();
-        }
-    }
-
-    /** Checks a fetched state before it replaces anything. */
-    private void requireReadable(ImageFetcher.Fetched fetched) {
-        try {
-            StoredState.read(fetched.entries(), fetched.place().getIndex());
-        } catch (NewerLevelException e) {
-            throw fatal(e);
-        }
-    }
-
-    private void replace(List<MetadataChange> changes, TermIndex place) {
-        try {
-            events.jumping(place);
-            noteFirst();
-            jumped = true;
-            store.apply(changes, place.getTerm(), place.getIndex());
-            store.sync();
-            applied = load();
-            setLastAppliedTermIndex(place);
-        } catch (RuntimeException | IOException | Error failure) {
-            throw fatal(failure);
-        }
+        return installer.fetch(role).thenApply(fetched -> applied.install(fetched, firstInLog));
     }
 
     @Override
@@ -405,24 +250,7 @@ public final class ControllerStateMachine extends BaseStateMachine {
 
     @Override
     public void reinitialize() throws IOException {
-        storeLock.lock();
-        try {
-            getLifeCycle()
-                    .startAndTransition(() -> {
-                        ImageServer.Applied loaded = load();
-                        setLastAppliedTermIndex(loaded.place());
-                        applied = loaded;
-                        if (jumped) {
-                            jumped = false;
-                            events.nodesChanged(loaded.state());
-                            listener.onReplaced(loaded.state());
-                        }
-                    });
-        } catch (RuntimeException | Error failure) {
-            throw fatal(failure);
-        } finally {
-            storeLock.unlock();
-        }
+        applied.reload(getLifeCycle());
     }
 
     // ------------------------------------------------------------------ notices
