@@ -44,6 +44,11 @@ public final class Failures {
         return HadronException.of(Fault.of(code, message));
     }
 
+    /** Creates an exception for a wrong call of the application. */
+    public static HadronException invalid(String problem, String advice) {
+        return HadronException.of(Fault.of(ErrorCode.INVALID_REQUEST, problem).withAdvice(advice));
+    }
+
     /** Creates an exception with the given outcome. */
     public static HadronException of(ErrorCode code, Outcome outcome, String message) {
         return HadronException.of(Fault.of(code, outcome, message));

@@ -4,7 +4,6 @@ import io.hadron.client.Committed;
 import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Event;
-import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.Interceptor;
@@ -12,6 +11,7 @@ import io.hadron.client.PendingRecord;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.Transaction;
 import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.publish.InterceptedEvent;
 import io.hadron.client.internal.topic.TopicRules;
@@ -35,27 +35,20 @@ final class OpenTransaction implements Transaction {
     private final Transactions owner;
     private final Draft draft;
     private final TransactionSender sender;
+    private final TransactionPhase phase;
+    private final EnlistedMessages acks;
 
-    /**
-     * Whether a {@link Repetition} settles the messages after a rollback, since it may need them
-     * again.
-     */
-    private final boolean repeated;
-
-    private int released;
     private final List<StageOutcome.Notice> notices = new ArrayList<>(0);
-    private @Nullable HadronException refusal;
-    private boolean committing;
-    private boolean withdrawn;
     private boolean lingering;
     private long lingerNanos;
 
     OpenTransaction(Transactions owner, int timeoutMs, boolean repeated) {
         this.owner = owner;
-        this.repeated = repeated;
         this.draft = new Draft(owner.lane().codec(), owner.spareBuffers());
         this.sender = new TransactionSender(owner, draft, timeoutMs);
-        sender.result().whenComplete((done, failure) -> releaseIfFailed());
+        this.phase = new TransactionPhase(draft, sender);
+        this.acks = new EnlistedMessages(owner, draft, phase, repeated);
+        sender.result().whenComplete((done, failure) -> acks.releaseIfFailed());
     }
 
     @Override
@@ -101,7 +94,7 @@ final class OpenTransaction implements Transaction {
             DraftBatch awaited;
             boolean filled;
             synchronized (draft) {
-                requireOpen();
+                phase.requireOpen();
                 boolean before = draft.hasFull();
                 slot = draft.add(target, event);
                 filled = !before && draft.hasFull();
@@ -114,48 +107,21 @@ final class OpenTransaction implements Transaction {
             if (awaited != null && !owner.lane().onClientThread()) {
                 await(offsetOf(awaited, Then.HOLD));
             }
-            return new Published(slot);
+            return new PublishedRecord(this, slot);
         } catch (RuntimeException e) {
             throw doom(e);
         }
     }
 
-    private CompletableFuture<Long> offsetOf(DraftBatch batch, Then then) {
+    Lane lane() {
+        return owner.lane();
+    }
+
+    CompletableFuture<Long> offsetOf(DraftBatch batch, Then then) {
         if (draft.isFilling(batch)) {
             send(then, true);
         }
         return batch.baseOffset();
-    }
-
-    private final class Published implements PendingRecord {
-        private final Draft.Slot slot;
-
-        private Published(Draft.Slot slot) {
-            this.slot = slot;
-        }
-
-        @Override
-        public String stream() {
-            return slot.batch().stream();
-        }
-
-        @Override
-        public int partition() {
-            return slot.batch().partition();
-        }
-
-        @Override
-        public long offset() {
-            if (!slot.batch().baseOffset().isDone()) {
-                owner.lane().refuseOnClientThread("offset()");
-            }
-            return await(offsetAsync());
-        }
-
-        @Override
-        public CompletableFuture<Long> offsetAsync() {
-            return offsetOf(slot.batch(), Then.TELL).thenApply(slot::offset);
-        }
     }
 
     @Override
@@ -173,7 +139,7 @@ final class OpenTransaction implements Transaction {
         try {
             TopicRules.check(owner.lane(), topic, event);
             synchronized (draft) {
-                requireOpen();
+                phase.requireOpen();
                 notices.add(new StageOutcome.Notice(topic, event));
             }
         } catch (RuntimeException e) {
@@ -185,67 +151,18 @@ final class OpenTransaction implements Transaction {
     private void enlist(Iterable<Delivery> deliveries, boolean skipsSettled) {
         try {
             synchronized (draft) {
-                requireNotEnded();
-                for (Delivery delivery : deliveries) {
-                    if (!(delivery instanceof HeldMessage message)
-                            || !owner.hasSameClient(message.transactions())) {
-                        throw invalid(
-                                delivery + " was delivered to another client",
-                                "Begin the transaction with delivery.begin().");
-                    }
-                    // Skipping a message of an earlier transaction would commit its results without
-                    // its ack.
-                    if (!draft.enlist(message) && (!skipsSettled || message.wasEnlisted())) {
-                        throw invalid(
-                                delivery + " is already settled, or part of another transaction",
-                                "After a rollback, wait for its next delivery.");
-                    }
-                }
-                releaseIfFailed();
-                requireOpen();
+                phase.requireNotEnded();
+                acks.add(deliveries, skipsSettled);
+                acks.releaseIfFailed();
+                phase.requireOpen();
                 linger();
             }
         } catch (RuntimeException e) {
             if (e instanceof HadronException known
                     && known.code() == ErrorCode.TRANSACTION_TOO_LARGE) {
-                returnSurplus(deliveries, known);
+                EnlistedMessages.returnSurplus(deliveries, known);
             }
             throw doom(e);
-        }
-    }
-
-    /** The rollback settles only the messages that found room in the transaction. */
-    private static void returnSurplus(Iterable<Delivery> deliveries, HadronException cause) {
-        for (Delivery delivery : deliveries) {
-            if (delivery instanceof HeldMessage message && message.enlist()) {
-                message.shared(true);
-                message.release(cause);
-                message.retry();
-            }
-        }
-    }
-
-    private static HadronException invalid(String problem, String advice) {
-        return HadronException.of(Fault.of(ErrorCode.INVALID_REQUEST, problem).withAdvice(advice));
-    }
-
-    private void requireOpen() {
-        requireNotEnded();
-        HadronException failure = sender.failure();
-        if (failure != null) {
-            throw HadronException.of(failure.fault(), failure.getCause());
-        }
-        if (refusal != null) {
-            throw sender.rollbackFor(refusal);
-        }
-    }
-
-    private void requireNotEnded() {
-        if (committing || withdrawn) {
-            throw Failures.of(
-                    ErrorCode.TRANSACTION_ENDED,
-                    (committing ? "commit()" : "rollback() or close()")
-                            + " was already called for this transaction");
         }
     }
 
@@ -257,14 +174,10 @@ final class OpenTransaction implements Transaction {
         HadronException cause =
                 problem instanceof HadronException known
                         ? known
-                        : invalid("a statement failed: " + problem, "Correct the call.");
-        synchronized (draft) {
-            if (committing || withdrawn || refusal != null) {
-                return problem;
-            }
-            refusal = cause;
+                        : Failures.invalid("a statement failed: " + problem, "Correct the call.");
+        if (phase.refuse(cause)) {
+            post(() -> sender.refused(cause));
         }
-        post(() -> sender.refused(cause));
         return problem;
     }
 
@@ -290,7 +203,7 @@ final class OpenTransaction implements Transaction {
         // The wait grows, so that a slow stream of records stays below the limit on statements.
         long waitMs = Math.min(LONGEST_LINGER_MS, Transactions.LINGER_MS + sender.statements());
         synchronized (draft) {
-            if (committing || withdrawn || refusal != null) {
+            if (!phase.isOpen()) {
                 return true;
             }
             if (nowNanos - lingerNanos < TimeUnit.MILLISECONDS.toNanos(waitMs)) {
@@ -311,7 +224,7 @@ final class OpenTransaction implements Transaction {
 
     /** Commits, unless the application has begun that itself. */
     Committed finish() {
-        return isCommitting() ? awaitCommit() : commit();
+        return phase.isCommitting() ? awaitCommit() : commit();
     }
 
     private Committed awaitCommit() {
@@ -319,9 +232,9 @@ final class OpenTransaction implements Transaction {
             await(sender.result());
         } catch (HadronException e) {
             if (e.outcome() == Outcome.UNKNOWN) {
-                giveUpMessages();
+                acks.giveUp(sender.failure());
             } else {
-                releaseMessages();
+                acks.release();
             }
             throw e;
         }
@@ -338,19 +251,15 @@ final class OpenTransaction implements Transaction {
         return sender.result()
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        giveUpMessages();
+                        acks.giveUp(sender.failure());
                     }
                 })
                 .thenApply(done -> committed());
     }
 
     private void startCommit() {
-        synchronized (draft) {
-            requireNotEnded();
-            committing = true;
-            if (refusal != null) {
-                return;
-            }
+        if (!phase.beginCommit()) {
+            return;
         }
         if (!notices.isEmpty()) {
             sender.result().thenRun(() -> owner.publishNotices(notices));
@@ -376,27 +285,26 @@ final class OpenTransaction implements Transaction {
             if (isRolledBack()) {
                 return CompletableFuture.completedFuture(null);
             }
-            if (committing) {
+            if (phase.isCommitting()) {
                 return CompletableFuture.failedFuture(
                         Failures.of(
                                 ErrorCode.TRANSACTION_ENDED,
                                 "a transaction cannot be rolled back after commit()"));
             }
-            refusal = refusal != null ? refusal : sender.failure();
-            withdrawn = true;
+            phase.withdraw();
         }
         HadronException cause =
                 Failures.of(ErrorCode.TRANSACTION_ENDED, "rollback() or close() was called");
         CompletableFuture<Void> told =
                 Transactions.onLoop(owner.lane(), () -> sender.rollBack(cause))
                         .exceptionally(closed -> null);
-        releaseMessages();
+        acks.release();
         return told;
     }
 
     @Override
     public void close() {
-        if (!isCommitting()) {
+        if (!phase.isCommitting()) {
             rollback();
         }
     }
@@ -404,9 +312,10 @@ final class OpenTransaction implements Transaction {
     /** Returns the error that has rolled the transaction back before its first ack, or null. */
     @Nullable HadronException failureWithoutAcks() {
         synchronized (draft) {
-            HadronException failure = refusal != null || withdrawn ? refusal : sender.failure();
+            HadronException failure = phase.failure();
             boolean definite =
-                    failure != null && (!committing || failure.outcome() == Outcome.DEFINITE);
+                    failure != null
+                            && (!phase.isCommitting() || failure.outcome() == Outcome.DEFINITE);
             return definite && messages().isEmpty() ? failure : null;
         }
     }
@@ -414,61 +323,14 @@ final class OpenTransaction implements Transaction {
     /** Rolls back an open transaction that acks exactly these messages. */
     void abandonIfOnly(List<HeldMessage> acked) {
         synchronized (draft) {
-            if (!committing && messages().equals(acked)) {
+            if (!phase.isCommitting() && messages().equals(acked)) {
                 CompletableFuture<Void> unused = rollbackAsync();
             }
         }
     }
 
     boolean isRolledBack() {
-        synchronized (draft) {
-            HadronException failure = sender.failure();
-            return withdrawn
-                    || (committing && failure != null && failure.code() == ErrorCode.ROLLED_BACK);
-        }
-    }
-
-    private boolean isCommitting() {
-        synchronized (draft) {
-            return committing;
-        }
-    }
-
-    /** The application may never close a failed transaction, and its messages hold credit. */
-    private void releaseIfFailed() {
-        synchronized (draft) {
-            if (!committing && !withdrawn && !repeated && sender.failure() != null) {
-                releaseMessages();
-            }
-        }
-    }
-
-    private void releaseMessages() {
-        synchronized (draft) {
-            HadronException failure = refusal != null || withdrawn ? refusal : sender.failure();
-            for (HeldMessage message : takeUnreleased()) {
-                message.release(failure);
-                if (!repeated) {
-                    message.retry();
-                }
-            }
-        }
-    }
-
-    private void giveUpMessages() {
-        HadronException failure = sender.failure();
-        takeUnreleased().forEach(message -> message.giveUp(failure));
-    }
-
-    private List<HeldMessage> takeUnreleased() {
-        synchronized (draft) {
-            List<HeldMessage> all = messages();
-            int from = released;
-            released = all.size();
-            List<HeldMessage> taken = all.subList(from, released);
-            taken.forEach(message -> message.shared(all.size() > 1));
-            return taken;
-        }
+        return phase.isRolledBack();
     }
 
     List<HeldMessage> messages() {
@@ -488,7 +350,7 @@ final class OpenTransaction implements Transaction {
     }
 
     /** Waits, and throws a failure with the caller's stack and the reason as its direct cause. */
-    private static <T> T await(CompletableFuture<T> future) {
+    static <T> T await(CompletableFuture<T> future) {
         try {
             return future.join();
         } catch (CompletionException e) {

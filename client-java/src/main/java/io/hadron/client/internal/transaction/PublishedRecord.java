@@ -1,0 +1,39 @@
+package io.hadron.client.internal.transaction;
+
+import io.hadron.client.PendingRecord;
+import io.hadron.proto.wire.TxRequest.Then;
+import java.util.concurrent.CompletableFuture;
+
+/** A record of a transaction. Asking for its offset sends its batch. */
+final class PublishedRecord implements PendingRecord {
+    private final OpenTransaction transaction;
+    private final Draft.Slot slot;
+
+    PublishedRecord(OpenTransaction transaction, Draft.Slot slot) {
+        this.transaction = transaction;
+        this.slot = slot;
+    }
+
+    @Override
+    public String stream() {
+        return slot.batch().stream();
+    }
+
+    @Override
+    public int partition() {
+        return slot.batch().partition();
+    }
+
+    @Override
+    public long offset() {
+        if (!slot.batch().baseOffset().isDone()) {
+            transaction.lane().refuseOnClientThread("offset()");
+        }
+        return OpenTransaction.await(offsetAsync());
+    }
+
+    @Override
+    public CompletableFuture<Long> offsetAsync() {
+        return transaction.offsetOf(slot.batch(), Then.TELL).thenApply(slot::offset);
+    }
+}
