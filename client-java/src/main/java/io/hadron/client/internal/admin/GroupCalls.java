@@ -24,9 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 
 /**
  * Administers consumer groups. The leader of each partition knows the group's state in that
@@ -37,9 +35,11 @@ final class GroupCalls {
     private static final Duration PARTIAL_AFTER = Duration.ofSeconds(3);
 
     private final Lane lane;
+    private final BlockingCalls calls;
 
     GroupCalls(Lane lane) {
         this.lane = lane;
+        this.calls = new BlockingCalls(lane);
     }
 
     List<GroupInfo> list(String namespace) {
@@ -75,19 +75,17 @@ final class GroupCalls {
 
     private List<GroupInfo> complete(
             GroupSurvey survey, Duration patience, AtomicReference<List<GroupInfo>> known) {
-        return await(
-                lane,
-                () ->
-                        lane.retrying(
-                                Calls.nameOf(survey.method()),
-                                patience,
-                                () ->
-                                        survey.ask(patience)
-                                                .thenApply(groups -> {
-                                                    known.set(groups);
-                                                    groups.forEach(GroupSurvey::requireComplete);
-                                                    return groups;
-                                                })));
+        return calls.await(() ->
+                lane.retrying(
+                        Calls.nameOf(survey.method()),
+                        patience,
+                        () ->
+                                survey.ask(patience)
+                                        .thenApply(groups -> {
+                                            known.set(groups);
+                                            groups.forEach(GroupSurvey::requireComplete);
+                                            return groups;
+                                        })));
     }
 
     /** Pauses or resumes a group. */
@@ -118,7 +116,7 @@ final class GroupCalls {
         SeekResults results = new SeekResults();
         StreamName name = StreamName.parse(group);
         StreamName stream = new StreamName(name.namespace(), first(name).getStream());
-        int count = partitionsOf(stream);
+        int count = calls.partitionsOf(stream);
         for (int i = 0; i < count; i++) {
             if (partition < 0 || partition == i) {
                 results.add(i, seekOne(name, stream, start, options.withPartition(i)));
@@ -132,22 +130,11 @@ final class GroupCalls {
         return results.of(describe(group));
     }
 
-    private int partitionsOf(StreamName stream) {
-        return await(
-                        lane,
-                        () ->
-                                lane.retrying(
-                                        "asking for " + stream,
-                                        lane.options().requestTimeout(),
-                                        () -> lane.stream(stream)))
-                .getPartitionsCount();
-    }
-
     List<DelayedMessage> delayed(String group, int limit) {
         StreamName name = StreamName.parse(group);
         StreamName stream = new StreamName(name.namespace(), first(name).getStream());
         List<DelayedMessage> found = new ArrayList<>();
-        int count = partitionsOf(stream);
+        int count = calls.partitionsOf(stream);
         for (int partition = 0; partition < count; partition++) {
             long end = Long.MAX_VALUE;
             for (long next = 0; next < end && found.size() < limit; ) {
@@ -170,7 +157,7 @@ final class GroupCalls {
     void cancelDelayed(String group, int partition, long offset) {
         StreamName name = StreamName.parse(group);
         StreamName stream = new StreamName(name.namespace(), first(name).getStream());
-        int count = partitionsOf(stream);
+        int count = calls.partitionsOf(stream);
         if (partition < 0 || partition >= count) {
             throw Failures.of(
                     ErrorCode.NOT_DELAYED,
@@ -183,17 +170,15 @@ final class GroupCalls {
             Method method, StreamName group, StreamName stream, int partition, long offset) {
         Lane.LeaderCall<DelayedResponse> call =
                 new Lane.LeaderCall<>(method, stream, partition, DelayedResponse.parser());
-        return await(
-                lane,
-                () ->
-                        lane.callLeader(
-                                call,
-                                at ->
-                                        DelayedRequest.newBuilder()
-                                                .setGroup(at)
-                                                .setConsumerGroup(group.name())
-                                                .setOffset(offset)
-                                                .build()));
+        return calls.await(() ->
+                lane.callLeader(
+                        call,
+                        at ->
+                                DelayedRequest.newBuilder()
+                                        .setGroup(at)
+                                        .setConsumerGroup(group.name())
+                                        .setOffset(offset)
+                                        .build()));
     }
 
     private List<SeekReport> seekOne(
@@ -210,7 +195,7 @@ final class GroupCalls {
         Lane.LeaderCall<GroupListResponse> call =
                 new Lane.LeaderCall<>(
                         Method.GROUP_SEEK, stream, partition, GroupListResponse.parser());
-        GroupListResponse answer = await(lane, () -> lane.callLeader(call, at -> request));
+        GroupListResponse answer = calls.await(() -> lane.callLeader(call, at -> request));
         boolean done =
                 answer.getGroupsList().stream()
                         .flatMap(g -> g.getPartitionsList().stream())
@@ -229,13 +214,9 @@ final class GroupCalls {
 
     private io.hadron.proto.wire.GroupInfo first(StreamName name) {
         GroupListResponse answer =
-                await(
-                        lane,
-                        () ->
-                                lane.call(
-                                        Method.GROUP_DESCRIBE,
-                                        request(name),
-                                        GroupListResponse.parser()));
+                calls.await(() ->
+                        lane.call(
+                                Method.GROUP_DESCRIBE, request(name), GroupListResponse.parser()));
         if (answer.getGroupsCount() == 0) {
             throw unknown(name);
         }
@@ -258,11 +239,5 @@ final class GroupCalls {
 
     private static HadronException unknown(StreamName name) {
         return Failures.of(ErrorCode.UNKNOWN_GROUP, "there is no group " + name);
-    }
-
-    static <T> T await(Lane lane, Supplier<CompletableFuture<T>> action) {
-        lane.refuseOnClientThread("an admin call");
-        return Calls.await(
-                CompletableFuture.supplyAsync(action, lane.loop()).thenCompose(done -> done));
     }
 }

@@ -1,0 +1,105 @@
+package io.hadron.client.internal.admin;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.ChangeResult;
+import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.ObjectDescription;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.ChangeRequest;
+import io.hadron.proto.wire.ChangeResponse;
+import io.hadron.proto.wire.DeleteRequest;
+import io.hadron.proto.wire.DescribeRequest;
+import io.hadron.proto.wire.DescribeResponse;
+import io.hadron.proto.wire.GetRequest;
+import io.hadron.proto.wire.GetResponse;
+import io.hadron.proto.wire.PartitionStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Changes and describes the objects of the schema. */
+final class SchemaCalls {
+
+    /** How long {@link #describe} waits for partitions without a leader. */
+    private static final Duration PARTIAL_AFTER = Duration.ofSeconds(3);
+
+    private final Lane lane;
+    private final BlockingCalls calls;
+
+    SchemaCalls(Lane lane) {
+        this.lane = lane;
+        this.calls = new BlockingCalls(lane);
+    }
+
+    ChangeResult change(Method method, ChangeSet changes) {
+        ChangeRequest request = FromWire.request(changes);
+        return FromWire.result(calls.call(method, request, ChangeResponse.parser()));
+    }
+
+    ChangeResult delete(List<ObjectRef> objects, boolean allowDataLoss, boolean takeOver) {
+        DeleteRequest.Builder request =
+                DeleteRequest.newBuilder()
+                        .setAllowDataLoss(allowDataLoss)
+                        .setTakeOver(takeOver)
+                        .setRequestId(UUID.randomUUID().toString());
+        objects.forEach(object -> request.addObjects(FromWire.wire(object)));
+        return FromWire.result(calls.call(Method.DELETE, request.build(), ChangeResponse.parser()));
+    }
+
+    List<ObjectInfo> get(String kind, String namespace, String name) {
+        GetRequest request =
+                GetRequest.newBuilder().setKind(kind).setNamespace(namespace).setName(name).build();
+        return calls.call(Method.GET, request, GetResponse.parser()).getObjectsList().stream()
+                .map(FromWire::object)
+                .toList();
+    }
+
+    ObjectDescription describe(ObjectRef object) {
+        DescribeRequest request =
+                DescribeRequest.newBuilder().setObject(FromWire.wire(object)).build();
+        DescribeResponse first = calls.call(Method.DESCRIBE, request, DescribeResponse.parser());
+        if (first.getPartitionsCount() == 0) {
+            return description(first, List.of());
+        }
+        EachLeader leaders =
+                new EachLeader(
+                        lane, List.of(object.namespace() + "/" + object.name()), PARTIAL_AFTER);
+        List<DescribeResponse> all = new ArrayList<>();
+        try {
+            all.addAll(
+                    calls.await(() ->
+                            leaders.ask(
+                                    new EachLeader.Question<>(
+                                            Method.DESCRIBE,
+                                            request,
+                                            DescribeResponse.parser(),
+                                            answers -> answers))));
+        } catch (HadronException.Unavailable e) {
+            // Without the leaders, return the state that the first node knows.
+            all.add(first);
+        }
+        return description(first, all);
+    }
+
+    private static ObjectDescription description(
+            DescribeResponse first, List<DescribeResponse> answers) {
+        Map<Integer, PartitionStatus> partitions = new TreeMap<>();
+        first.getPartitionsList().forEach(p -> partitions.put(p.getIndex(), p));
+        for (DescribeResponse answer : answers) {
+            for (PartitionStatus partition : answer.getPartitionsList()) {
+                if (partition.getServing()) {
+                    partitions.put(partition.getIndex(), partition);
+                }
+            }
+        }
+        return new ObjectDescription(
+                FromWire.object(first.getObject()),
+                partitions.values().stream().map(FromWire::partition).toList());
+    }
+}

@@ -1,0 +1,132 @@
+package io.hadron.client.internal.admin;
+
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.Explanation;
+import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.client.admin.Recovery;
+import io.hadron.client.admin.StreamMetadata;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.Starts;
+import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.ExplainRequest;
+import io.hadron.proto.wire.ExplainResponse;
+import io.hadron.proto.wire.MetadataRequest;
+import io.hadron.proto.wire.MetadataResponse;
+import io.hadron.proto.wire.OffsetRequest;
+import io.hadron.proto.wire.OffsetResponse;
+import io.hadron.proto.wire.RecoverRequest;
+import io.hadron.proto.wire.RecoverResponse;
+import io.hadron.proto.wire.TrimRequest;
+import io.hadron.proto.wire.TrimResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Asks about the partitions of streams, trims them, and recovers them by force. */
+final class StreamCalls {
+
+    private final Lane lane;
+    private final BlockingCalls calls;
+
+    StreamCalls(Lane lane) {
+        this.lane = lane;
+        this.calls = new BlockingCalls(lane);
+    }
+
+    Explanation explain(String stream, int partition, long offset, String group) {
+        String groupName = StreamName.parse(group).name();
+        ExplainResponse response =
+                calls.atLeader(
+                        Method.EXPLAIN,
+                        StreamName.parse(stream),
+                        partition,
+                        controlGroup ->
+                                ExplainRequest.newBuilder()
+                                        .setGroup(controlGroup)
+                                        .setOffset(offset)
+                                        .setConsumerGroup(groupName)
+                                        .build(),
+                        ExplainResponse.parser());
+        return new Explanation(response.getReason(), response.getText());
+    }
+
+    long trim(String stream, int partition, long before) {
+        TrimResponse response =
+                calls.atLeader(
+                        Method.TRIM,
+                        StreamName.parse(stream),
+                        partition,
+                        controlGroup ->
+                                TrimRequest.newBuilder()
+                                        .setGroup(controlGroup)
+                                        .setBefore(before)
+                                        .build(),
+                        TrimResponse.parser());
+        response.getWarningsList().forEach(lane.notices()::tell);
+        return response.getLowMark();
+    }
+
+    List<PartitionOffsets> offsets(String stream, StartAt start) {
+        StreamName name = StreamName.parse(stream);
+        int partitions = calls.partitionsOf(name);
+        List<PartitionOffsets> all = new ArrayList<>(partitions);
+        for (int i = 0; i < partitions; i++) {
+            OffsetResponse response =
+                    calls.atLeader(
+                            Method.OFFSET,
+                            name,
+                            i,
+                            controlGroup ->
+                                    OffsetRequest.newBuilder()
+                                            .setGroup(controlGroup)
+                                            .setStart(Starts.wire(start))
+                                            .build(),
+                            OffsetResponse.parser());
+            all.add(
+                    new PartitionOffsets(
+                            i,
+                            response.getOffset(),
+                            response.getLowMark(),
+                            response.getCommittedEnd()));
+        }
+        return all;
+    }
+
+    List<StreamMetadata> metadata(List<String> streams) {
+        MetadataRequest.Builder request = MetadataRequest.newBuilder();
+        streams.forEach(stream -> request.addStreams(StreamName.parse(stream).toString()));
+        MetadataResponse response =
+                calls.call(Method.METADATA, request.build(), MetadataResponse.parser());
+        if (response.getUnknownCount() > 0) {
+            throw Failures.of(
+                    ErrorCode.UNKNOWN_STREAM,
+                    "there is no stream " + String.join(", ", response.getUnknownList()));
+        }
+        return FromWire.metadata(response);
+    }
+
+    Recovery recover(String stream, int partition, String node, boolean acceptLoss, String reason) {
+        StreamName name = StreamName.parse(stream);
+        List<StreamMetadata.PartitionMetadata> partitions =
+                metadata(List.of(name.toString())).get(0).partitions();
+        long term =
+                partitions.stream()
+                        .filter(p -> p.index() == partition)
+                        .mapToLong(StreamMetadata.PartitionMetadata::term)
+                        .findFirst()
+                        .orElse(0);
+        RecoverRequest request =
+                RecoverRequest.newBuilder()
+                        .setStream(name.toString())
+                        .setPartition(partition)
+                        .setLeader(node)
+                        .setAcceptLoss(acceptLoss)
+                        .setReason(reason)
+                        .setExpectedTerm(term)
+                        .build();
+        RecoverResponse response = calls.call(Method.RECOVER, request, RecoverResponse.parser());
+        return new Recovery(response.getTerm(), response.getLostList());
+    }
+}
