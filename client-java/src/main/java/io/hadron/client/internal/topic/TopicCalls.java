@@ -79,7 +79,7 @@ public final class TopicCalls implements Topics {
                 responder::reply);
     }
 
-    private Subscription open(TopicOpenRequest request, TopicSubscription.Receiver receiver) {
+    private Subscription open(TopicOpenRequest request, TopicDispatcher.Receiver receiver) {
         TopicRules.pattern(request.getPattern());
         lane.refuseOnClientThread("subscribing");
         requireOpen();
