@@ -1,5 +1,10 @@
 package io.hadron.client;
 
+import static io.hadron.client.Publishing.assertOffsets;
+import static io.hadron.client.Publishing.failureOf;
+import static io.hadron.client.Publishing.numbers;
+import static io.hadron.client.Publishing.publish;
+import static io.hadron.client.Publishing.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,12 +16,8 @@ import io.hadron.proto.batch.Compression;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,38 +40,6 @@ class PublisherTest {
     void stop() {
         client.close();
         broker.close();
-    }
-
-    private static PublisherOptions within(Duration timeout) {
-        return PublisherOptions.defaults().withDeliveryTimeout(timeout);
-    }
-
-    private static List<String> numbers(int from, int to) {
-        return IntStream.range(from, to).mapToObj(Integer::toString).toList();
-    }
-
-    private static List<CompletableFuture<Receipt>> publish(Publisher to, int from, int until) {
-        List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
-        for (int i = from; i < until; i++) {
-            receipts.add(to.publishAsync(Event.record(null, Integer.toString(i))));
-        }
-        return receipts;
-    }
-
-    private static void assertOffsets(List<CompletableFuture<Receipt>> receipts, long first) {
-        for (int i = 0; i < receipts.size(); i++) {
-            assertThat(receipts.get(i).join().offset()).isEqualTo(first + i);
-        }
-    }
-
-    private static HadronException failureOf(CompletableFuture<Receipt> receipt)
-            throws InterruptedException {
-        try {
-            receipt.get();
-            throw new AssertionError("it was published");
-        } catch (ExecutionException e) {
-            return (HadronException) e.getCause();
-        }
     }
 
     @Test
@@ -141,159 +110,6 @@ class PublisherTest {
                 .hasMessageContaining("shop/nope")
                 .hasMessageContaining("UNKNOWN_STREAM");
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
-    }
-
-    @Test
-    void aLostAckIsNoDuplicate() {
-        AtomicInteger calls = new AtomicInteger();
-        broker.onProduce =
-                p -> calls.incrementAndGet() == 1 ? OnProduce.APPLY_AND_HANG_UP : OnProduce.APPLY;
-        Receipt receipt = client.publisher("shop/one").publish(Event.record("k", "v"));
-        assertThat(receipt).isEqualTo(new Receipt("shop/one", 0, 0, true));
-        assertThat(broker.values("shop/one", 0)).containsExactly("v");
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = OnProduce.class,
-            names = {"HANG_UP", "APPLY_AND_HANG_UP", "OVERLOADED", "NOT_LEADER", "STORAGE_FULL"})
-    void keepsOrderAndCountThroughFailures(OnProduce failure) {
-        // Fail at random: if every n-th batch failed, it could always be the first batch of a
-        // window.
-        Random random = new Random(7);
-        broker.onProduce = p -> random.nextInt(7) == 3 ? failure : OnProduce.APPLY;
-        Publisher publisher =
-                client.publisher("shop/one", PublisherOptions.defaults().withBatchBytes(1 << 10));
-        List<CompletableFuture<Receipt>> receipts = publish(publisher, 0, 2_000);
-        receipts.forEach(CompletableFuture::join);
-        assertThat(broker.values("shop/one", 0)).isEqualTo(numbers(0, 2_000));
-        assertOffsets(receipts, 0);
-    }
-
-    @Test
-    void aKilledBrokerShowsOnlyAsLatency() {
-        Publisher publisher = client.publisher("shop/orders");
-        List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
-        for (int round = 0; round < 3; round++) {
-            receipts.addAll(publish(publisher, round * 500, (round + 1) * 500));
-            broker.kill();
-            receipts.addAll(publish(publisher, 10_000 + round, 10_001 + round));
-            broker.restart();
-        }
-        receipts.forEach(CompletableFuture::join);
-        int total = 0;
-        for (int i = 0; i < 3; i++) {
-            List<String> values = broker.values("shop/orders", i);
-            assertThat(values).doesNotHaveDuplicates();
-            total += values.size();
-        }
-        assertThat(total).isEqualTo(1_503);
-    }
-
-    @Test
-    void expiryOfWhatWasNeverSentIsDefinite() throws Exception {
-        Publisher publisher = client.publisher("shop/one", within(Duration.ofMillis(300)));
-        broker.kill();
-        // The first record may still be sent on the dying connection.
-        failureOf(publisher.publishAsync(Event.record("k", "v")));
-        HadronException error = failureOf(publisher.publishAsync(Event.record("k", "v")));
-        assertThat(error).isInstanceOf(HadronException.Unavailable.class);
-        assertThat(error.outcome()).isEqualTo(HadronException.Outcome.DEFINITE);
-        assertThat(error)
-                .hasMessageContaining("shop/one/0")
-                .hasMessageContaining("300 ms")
-                .hasMessageContaining("last problem");
-    }
-
-    @Test
-    void expiryWithoutAnswerIsUnknownAndLaterBatchesWork() throws Exception {
-        broker.onProduce = p -> OnProduce.IGNORE;
-        Publisher publisher = client.publisher("shop/one", within(Duration.ofMillis(300)));
-        HadronException error = failureOf(publisher.publishAsync(Event.record("k", "lost")));
-        assertThat(error).isInstanceOf(HadronException.TimedOut.class);
-        assertThat(error.outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);
-        broker.onProduce = p -> OnProduce.APPLY;
-        broker.hangUp();
-        Receipt receipt = publisher.publish(Event.record("k", "next"));
-        assertThat(receipt.offset()).isZero();
-        assertThat(broker.values("shop/one", 0)).containsExactly("next");
-    }
-
-    @Test
-    void whatWasAppliedBehindAnExpiredBatchIsNotPublishedTwice() throws Exception {
-        // A slow machine can miss the time between the two deadlines. Then the time is doubled.
-        Duration timeout = Duration.ofMillis(600);
-        while (!retriesBehindAnExpiredBatch(timeout)) {
-            timeout = timeout.multipliedBy(2);
-            assertThat(timeout).isLessThan(Duration.ofSeconds(20));
-        }
-    }
-
-    /**
-     * The broker stores two batches but answers neither. The first expires, then the connection
-     * breaks. The broker must recognize the second batch by its old sequence number.
-     *
-     * @return false if the second batch did not wait at that moment
-     */
-    private boolean retriesBehindAnExpiredBatch(Duration timeout) throws Exception {
-        int before = broker.values("shop/one", 0).size();
-        broker.onProduce = p -> OnProduce.APPLY_IN_SILENCE;
-        Publisher publisher =
-                client.publisher("shop/one", within(timeout).withBatchDelay(Duration.ZERO));
-        CompletableFuture<Receipt> first = publisher.publishAsync(Event.record("k", "1"));
-        await().pollDelay(timeout.dividedBy(3))
-                .until(() -> broker.values("shop/one", 0).size() > before || first.isDone());
-        CompletableFuture<Receipt> second = publisher.publishAsync(Event.record("k", "2"));
-        await().pollInterval(Duration.ofMillis(5))
-                .until(() -> broker.values("shop/one", 0).size() > before + 1 || first.isDone());
-        boolean bothWaited = !first.isDone();
-        HadronException expired = failureOf(first);
-        broker.onProduce = p -> OnProduce.APPLY;
-        broker.hangUp();
-        Throwable failure = second.handle((receipt, thrown) -> thrown).join();
-        if (!bothWaited || failure instanceof HadronException.TimedOut) {
-            return false;
-        }
-        assertThat(expired.outcome()).isEqualTo(HadronException.Outcome.UNKNOWN);
-        assertThat(second.join()).isEqualTo(new Receipt("shop/one", 0, before + 1, true));
-        publisher.publish(Event.record("k", "3"));
-        List<String> values = broker.values("shop/one", 0);
-        assertThat(values.subList(before, values.size())).containsExactly("1", "2", "3");
-        return true;
-    }
-
-    @Test
-    void aRefusedBatchDoesNotStopThoseBehindIt() throws Exception {
-        AtomicInteger calls = new AtomicInteger();
-        broker.onProduce =
-                p -> calls.incrementAndGet() == 1 ? OnProduce.RECORD_TOO_LARGE : OnProduce.APPLY;
-        Publisher publisher =
-                client.publisher(
-                        "shop/one", PublisherOptions.defaults().withBatchDelay(Duration.ZERO));
-        List<CompletableFuture<Receipt>> receipts = publish(publisher, 0, 1);
-        await().until(() -> broker.produceRequests.get() > 0);
-        receipts.addAll(publish(publisher, 1, 300));
-        HadronException refused = failureOf(receipts.get(0));
-        assertThat(refused.code()).isEqualTo(ErrorCode.RECORD_TOO_LARGE);
-        assertThat(refused.outcome()).isEqualTo(HadronException.Outcome.DEFINITE);
-        publisher.flush();
-        List<String> published = new ArrayList<>();
-        for (int i = 0; i < receipts.size(); i++) {
-            if (!receipts.get(i).isCompletedExceptionally()) {
-                published.add(Integer.toString(i));
-            }
-        }
-        assertThat(published).hasSizeGreaterThan(200);
-        assertThat(broker.values("shop/one", 0)).isEqualTo(published);
-    }
-
-    @Test
-    void aForgottenProducerGetsANewIdentity() {
-        Publisher publisher = client.publisher("shop/one");
-        publish(publisher, 0, 10).forEach(CompletableFuture::join);
-        broker.forgetProducers("shop/one");
-        publish(publisher, 10, 20).forEach(CompletableFuture::join);
-        assertThat(broker.values("shop/one", 0)).isEqualTo(numbers(0, 20));
     }
 
     @ParameterizedTest
@@ -387,20 +203,6 @@ class PublisherTest {
         HadronException error = failureOf(publisher.publishAsync(Event.record("k", "v")));
         assertThat(error.code()).isEqualTo(ErrorCode.UNKNOWN_STREAM);
         assertThat(error).hasMessageContaining("shop/one");
-    }
-
-    @Test
-    void waitsForALeader() throws Exception {
-        Publisher publisher = client.publisher("shop/one");
-        publisher.publish(Event.record("k", "1"));
-        broker.knowsLeaders = false;
-        broker.onProduce = p -> OnProduce.NOT_LEADER;
-        CompletableFuture<Receipt> receipt = publisher.publishAsync(Event.record("k", "2"));
-        assertThatThrownBy(() -> receipt.get(200, TimeUnit.MILLISECONDS))
-                .isInstanceOf(java.util.concurrent.TimeoutException.class);
-        broker.onProduce = p -> OnProduce.APPLY;
-        broker.knowsLeaders = true;
-        assertThat(receipt.get().offset()).isEqualTo(1);
     }
 
     @Test

@@ -10,19 +10,9 @@ import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.FrameLayout;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
-import io.hadron.proto.wire.GroupInfo;
-import io.hadron.proto.wire.GroupListResponse;
-import io.hadron.proto.wire.GroupPartition;
-import io.hadron.proto.wire.GroupUnanswered;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
-import io.hadron.proto.wire.PartitionInfo;
-import io.hadron.proto.wire.StreamInfo;
 import io.hadron.proto.wire.Welcome;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -46,19 +36,21 @@ public final class FakeBroker implements AutoCloseable {
             long group, int records, int sequence, long producer, List<String> values) {}
 
     /** The leader of a control group. */
-    private record LeaderAt(String node, long term, boolean recovering) {}
+    record LeaderAt(String node, long term, boolean recovering) {}
 
-    private static final String HOST = "127.0.0.1";
-    private final String node;
+    static final String HOST = "127.0.0.1";
+    final String node;
     private final Object lock;
-    private final Map<String, List<FakeLog>> streams;
-    private final Map<String, FakeGroup> groups;
+    final Map<String, List<FakeLog>> streams;
+    final Map<String, FakeGroup> groups;
     private final Map<Long, LeaderAt> leaders;
-    private final List<FakeBroker> nodes;
+    final List<FakeBroker> nodes;
     private final List<FakeSession> sessions = new CopyOnWriteArrayList<>();
     private final FakeRequests requests = new FakeRequests(this);
-    private final AtomicInteger maxRecordBytes = new AtomicInteger(1 << 20);
-    private final int port;
+    final AtomicInteger maxRecordBytes = new AtomicInteger(1 << 20);
+    private final FakeSocket socket = new FakeSocket(this::startSession);
+    final FakeMetadata metadata = new FakeMetadata(this);
+    final int port;
 
     public final AtomicInteger connections = new AtomicInteger();
     public final AtomicInteger produceRequests = new AtomicInteger();
@@ -86,7 +78,6 @@ public final class FakeBroker implements AutoCloseable {
 
     public final AtomicInteger watches = new AtomicInteger();
 
-    private @Nullable ServerSocket server;
     private long nextGroup = 1;
 
     /** Starts node n1 of a new cluster. It leads all partitions. */
@@ -98,7 +89,7 @@ public final class FakeBroker implements AutoCloseable {
         leaders = new HashMap<>();
         nodes = new ArrayList<>();
         nodes.add(this);
-        port = listen(0);
+        port = socket.listen(0);
     }
 
     /** Starts another node of a cluster. All its nodes share the stored data. */
@@ -112,7 +103,7 @@ public final class FakeBroker implements AutoCloseable {
         synchronized (lock) {
             nodes.add(this);
         }
-        port = listen(0);
+        port = socket.listen(0);
     }
 
     /** Sets the leader of a partition and notifies clients. It serves unless it is recovering. */
@@ -135,7 +126,7 @@ public final class FakeBroker implements AutoCloseable {
             }
             if (!deaf && !silent) {
                 MetadataResponse news =
-                        metadata(MetadataRequest.newBuilder().addStreams(stream).build());
+                        metadata.describe(MetadataRequest.newBuilder().addStreams(stream).build());
                 session.watches.forEach((id, watched) -> {
                     if (watched.equals(stream)) {
                         session.push(id, news, List.of());
@@ -145,7 +136,7 @@ public final class FakeBroker implements AutoCloseable {
         }
     }
 
-    private LeaderAt leader(long group) {
+    LeaderAt leader(long group) {
         return leaders.getOrDefault(group, new LeaderAt("n1", 1, false));
     }
 
@@ -166,37 +157,12 @@ public final class FakeBroker implements AutoCloseable {
                 .build();
     }
 
-    private int listen(int wanted) {
-        try {
-            ServerSocket socket = new ServerSocket();
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted), 50);
-            server = socket;
-            Thread thread = new Thread(() -> accept(socket), "fake-broker-accept");
-            thread.setDaemon(true);
-            thread.start();
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private void accept(ServerSocket from) {
-        try {
-            while (true) {
-                Socket socket = from.accept();
-                socket.setTcpNoDelay(true);
-                connections.incrementAndGet();
-                FakeSession session = new FakeSession(this, socket);
-                sessions.add(session);
-                session.start();
-                if (from.isClosed()) {
-                    session.close();
-                }
-            }
-        } catch (IOException e) {
-            // The server socket was closed.
-        }
+    private FakeSession startSession(Socket accepted) {
+        connections.incrementAndGet();
+        FakeSession session = new FakeSession(this, accepted);
+        sessions.add(session);
+        session.start();
+        return session;
     }
 
     public String url() {
@@ -239,32 +205,6 @@ public final class FakeBroker implements AutoCloseable {
             }
         }
         return this;
-    }
-
-    /** Returns a group's made-up numbers: ten unprocessed messages per partition. */
-    GroupListResponse figures(String namespace, String name) {
-        GroupInfo.Builder info = GroupInfo.newBuilder().setNamespace(namespace).setName(name);
-        streams.forEach((stream, logs) -> {
-            for (int i = 0; i < logs.size(); i++) {
-                long group = logs.get(i).group();
-                if (!stream.startsWith(namespace + "/")
-                        || !groups.containsKey(group + "/" + name)) {
-                    continue;
-                }
-                info.setStream(stream.substring(namespace.length() + 1));
-                if (leads(group)) {
-                    info.addPartitions(
-                            GroupPartition.newBuilder()
-                                    .setIndex(i)
-                                    .setLag(10)
-                                    .setTerm(leader(group).term));
-                } else {
-                    info.addUnanswered(
-                            GroupUnanswered.newBuilder().setIndex(i).setFailure(notLeader(group)));
-                }
-            }
-        });
-        return GroupListResponse.newBuilder().addGroups(info).build();
     }
 
     public FakeBroker maxRecordBytes(int bytes) {
@@ -366,14 +306,7 @@ public final class FakeBroker implements AutoCloseable {
 
     /** Stops the broker without notice, like {@code kill -9}. Keeps the stored data. */
     public void kill() {
-        try {
-            ServerSocket socket = server;
-            if (socket != null) {
-                socket.close();
-            }
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        socket.close();
         hangUp();
     }
 
@@ -387,7 +320,7 @@ public final class FakeBroker implements AutoCloseable {
         while (true) {
             hangUp();
             try {
-                listen(dead.port);
+                socket.listen(dead.port);
                 return;
             } catch (IllegalStateException e) {
                 Thread.onSpinWait();
@@ -444,37 +377,6 @@ public final class FakeBroker implements AutoCloseable {
                 .setMaxFrameBytes(64 << 20)
                 .setMaxBatchBytes(32 << 20)
                 .build();
-    }
-
-    MetadataResponse metadata(MetadataRequest request) {
-        MetadataResponse.Builder response = MetadataResponse.newBuilder();
-        nodes.forEach(n -> response.addNodesBuilder().setId(n.node).setHost(HOST).setPort(n.port));
-        for (String name : request.getStreamsList()) {
-            List<FakeLog> logs = streams.get(name);
-            if (logs == null) {
-                response.addUnknown(name);
-                continue;
-            }
-            int slash = name.indexOf('/');
-            StreamInfo.Builder info =
-                    StreamInfo.newBuilder()
-                            .setNamespace(name.substring(0, slash))
-                            .setName(name.substring(slash + 1))
-                            .setMaxRecordBytes(maxRecordBytes.get())
-                            .setRetentionMs(retention.toMillis());
-            for (int i = 0; i < logs.size(); i++) {
-                LeaderAt leader = deaf ? new LeaderAt("n1", 1, false) : leader(logs.get(i).group());
-                info.addPartitions(
-                        PartitionInfo.newBuilder()
-                                .setIndex(i)
-                                .setGroup(logs.get(i).group())
-                                .setLeader(knowsLeaders ? leader.node : "")
-                                .setTerm(leader.term)
-                                .setRecovering(leader.recovering));
-            }
-            response.addStreams(info);
-        }
-        return response.build();
     }
 
     /** Returns all partitions of the stream that the control group belongs to. */

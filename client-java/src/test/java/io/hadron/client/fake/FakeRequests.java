@@ -62,7 +62,7 @@ final class FakeRequests {
                     session.respond(
                             method,
                             id,
-                            broker.metadata(parse(frame, head, MetadataRequest.parser())));
+                            broker.metadata.describe(parse(frame, head, MetadataRequest.parser())));
             case ALLOCATE_PRODUCER ->
                     session.respond(
                             method,
@@ -78,7 +78,9 @@ final class FakeRequests {
             case GROUP_DESCRIBE, GROUP_PAUSE, GROUP_RESUME -> {
                 GroupRequest request = parse(frame, head, GroupRequest.parser());
                 session.respond(
-                        method, id, broker.figures(request.getNamespace(), request.getName()));
+                        method,
+                        id,
+                        broker.metadata.figures(request.getNamespace(), request.getName()));
             }
             case OFFSET -> offset(session, id, parse(frame, head, OffsetRequest.parser()));
             default -> session.fail(method, id, ErrorCode.UNKNOWN_METHOD, Outcome.DEFINITE);
@@ -162,7 +164,7 @@ final class FakeRequests {
         session.respond(
                 Method.WATCH_METADATA,
                 id,
-                broker.metadata(
+                broker.metadata.describe(
                         MetadataRequest.newBuilder().addStreams(request.getStream()).build()));
     }
 
