@@ -1,6 +1,5 @@
 package io.hadron.ddl;
 
-import io.hadron.core.model.FileText;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.ProblemCode;
@@ -9,12 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
@@ -22,15 +15,10 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
  * separator, so that one error does not hide others.
  */
 final class YamlDocuments {
-    private static final LoadSettings SETTINGS =
-            LoadSettings.builder().setLabel("ddl").setCodePointLimit(DdlLimits.MAX_BYTES).build();
-
     private final String file;
     private final String[] lines;
     private final Problems problems;
     private final Consumer<YamlNode> sink;
-    private int firstLine;
-    private int lastSeenLine;
 
     private YamlDocuments(SourceFile file, Problems problems, Consumer<YamlNode> sink) {
         this.file = file.name();
@@ -82,45 +70,17 @@ final class YamlDocuments {
     private void readAll() {
         int end = 0;
         while (end < lines.length && !problems.isFull()) {
-            firstLine = end;
-            lastSeenLine = end;
+            int firstLine = end;
             end = nextSeparator(end + 1);
             List<YamlNode> roots = new ArrayList<>();
-            readPart(String.join("\n", Arrays.asList(lines).subList(firstLine, end)), roots);
+            String text = String.join("\n", Arrays.asList(lines).subList(firstLine, end));
+            try {
+                YamlTree.readStrictly(new SourceFile(file, text), firstLine, roots::add);
+            } catch (YamlException e) {
+                report(e);
+            }
             roots.forEach(sink);
         }
-    }
-
-    private void readPart(String text, List<YamlNode> roots) {
-        try {
-            ParserImpl parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, text));
-            YamlTree tree = new YamlTree(this::next, this::place);
-            while (parser.hasNext()) {
-                if (next(parser).getEventId() == Event.ID.DocumentStart) {
-                    roots.add(tree.build(parser));
-                }
-            }
-        } catch (YamlTree.Refused refused) {
-            problems.add(refused.code(), refused.place(), refused.what(), refused.advice());
-        } catch (MarkedYamlEngineException e) {
-            invalid(place(e.getProblemMark()), e.getProblem());
-        } catch (RuntimeException e) {
-            // The YAML engine throws exceptions of other types for some malformed texts, such as a
-            // NumberFormatException for an invalid escape.
-            String what = e instanceof YamlEngineException ? e.getMessage() : "malformed text";
-            invalid(new Place(file, lastSeenLine + 1, 0), String.valueOf(what));
-        }
-    }
-
-    private Event next(ParserImpl parser) {
-        Event event = parser.next();
-        lastSeenLine = Math.max(lastSeenLine, place(event.getStartMark()).line() - 1);
-        return event;
-    }
-
-    private Place place(Optional<Mark> mark) {
-        return mark.map(m -> new Place(file, firstLine + m.getLine() + 1, m.getColumn() + 1))
-                .orElse(new Place(file, lastSeenLine + 1, 0));
     }
 
     private int nextSeparator(int from) {
@@ -131,25 +91,33 @@ final class YamlDocuments {
         return line;
     }
 
-    private void invalid(Place at, String what) {
-        String clean = Names.quoted(what);
-        problems.add(
-                ProblemCode.INVALID_YAML,
-                at,
-                "not valid YAML: " + clean.substring(1, clean.length() - 1) + lookAlike(at.line()),
-                "check indentation, quotes and brackets around this line");
+    private void report(YamlException fault) {
+        String message = String.valueOf(fault.getMessage());
+        if (fault.reason() == YamlException.Reason.SYNTAX) {
+            String clean = Names.quoted(message);
+            message =
+                    "not valid YAML: "
+                            + clean.substring(1, clean.length() - 1)
+                            + YamlTree.lookAlike(Arrays.asList(lines), fault.place().line());
+        }
+        ProblemCode code =
+                switch (fault.reason()) {
+                    case SYNTAX, ALIAS, ANCHOR, TAG, COMPLEX_KEY -> ProblemCode.INVALID_YAML;
+                    case TOO_DEEP, TOO_MANY_VALUES, TEXT_TOO_LONG -> ProblemCode.TOO_LARGE;
+                };
+        problems.add(code, fault.place(), message, advice(fault.reason()));
     }
 
-    /**
-     * Also checks the previous line, because the parser often detects an error one line too late.
-     */
-    private String lookAlike(int line) {
-        for (int i = Math.min(line, lines.length); i > 0 && i >= line - 1; i--) {
-            String found = FileText.lookAlike(lines[i - 1]);
-            if (!found.isEmpty()) {
-                return "; line " + i + " holds " + found;
-            }
-        }
-        return "";
+    private static String advice(YamlException.Reason reason) {
+        return switch (reason) {
+            case SYNTAX -> "check indentation, quotes and brackets around this line";
+            case ALIAS -> "write the value out";
+            case ANCHOR -> "write the value where it is needed";
+            case TAG -> "remove the tag";
+            case COMPLEX_KEY -> "use a plain name";
+            case TOO_DEEP -> "reduce the nesting";
+            case TOO_MANY_VALUES -> "split the document";
+            case TEXT_TOO_LONG -> "shorten it";
+        };
     }
 }

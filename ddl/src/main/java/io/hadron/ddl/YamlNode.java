@@ -3,11 +3,8 @@ package io.hadron.ddl;
 import io.hadron.core.model.Place;
 import java.util.List;
 
-/**
- * A node of a YAML document with its place. It has no tags or aliases, because {@link YamlTree}
- * refuses them.
- */
-sealed interface YamlNode {
+/** A node of a YAML document with its place. It has no tags, anchors or aliases. */
+public sealed interface YamlNode {
     Place place();
 
     /**

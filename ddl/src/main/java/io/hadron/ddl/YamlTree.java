@@ -1,159 +1,210 @@
 package io.hadron.ddl;
 
+import io.hadron.core.model.FileText;
 import io.hadron.core.model.Place;
-import io.hadron.core.model.ProblemCode;
+import io.hadron.ddl.YamlException.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
- * Builds the tree of one document from the events of the YAML parser, within the limits of {@link
- * DdlLimits}.
+ * The YAML reader of documents and settings. Builds trees with positions from the parser's events.
  */
-final class YamlTree {
-    private final Function<ParserImpl, Event> next;
-    private final Function<Optional<Mark>, Place> places;
+public final class YamlTree {
+    private static final LoadSettings SETTINGS =
+            LoadSettings.builder().setLabel("ddl").setCodePointLimit(DdlLimits.MAX_BYTES).build();
+
+    private final ParserImpl parser;
+    private final String file;
+    private final int linesBefore;
+    private final boolean strict;
+    private int lastSeenLine;
     private int parts;
 
-    YamlTree(Function<ParserImpl, Event> next, Function<Optional<Mark>, Place> places) {
-        this.next = next;
-        this.places = places;
+    private YamlTree(SourceFile source, int linesBefore, boolean strict) {
+        this.parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, source.text()));
+        this.file = source.name();
+        this.linesBefore = linesBefore;
+        this.strict = strict;
+        this.lastSeenLine = linesBefore + 1;
     }
 
     /**
-     * A document is valid YAML but uses features that documents may not use, or exceeds a limit.
+     * Returns the root of each document in a text from the node's operator. Anchors and tags are
+     * accepted, but no aliases. The caller must limit the length of the text.
      */
-    static final class Refused extends RuntimeException {
-        private final ProblemCode code;
-        private final transient Place place;
-        private final String what;
-        private final String advice;
+    public static List<YamlNode> read(SourceFile source) throws YamlException {
+        List<YamlNode> roots = new ArrayList<>();
+        new YamlTree(source, 0, false).documents(roots::add);
+        return roots;
+    }
 
-        Refused(ProblemCode code, Place place, String what, String advice) {
-            super(what, null, false, false);
-            this.code = code;
-            this.place = place;
-            this.what = what;
-            this.advice = advice;
+    /**
+     * Reads a part of a file from a client: without anchors and tags, and within all {@link
+     * DdlLimits}.
+     *
+     * @param roots also receives the documents before a fault
+     */
+    static void readStrictly(SourceFile part, int linesBefore, Consumer<YamlNode> roots)
+            throws YamlException {
+        new YamlTree(part, linesBefore, true).documents(roots);
+    }
+
+    /**
+     * Returns a remark on a typographic character near a syntax error, or an empty text. Also
+     * checks the previous line, because the parser often detects an error one line too late.
+     */
+    public static String lookAlike(List<String> lines, int line) {
+        for (int i = Math.min(line, lines.size()); i > 0 && i >= line - 1; i--) {
+            String found = FileText.lookAlike(lines.get(i - 1));
+            if (!found.isEmpty()) {
+                return "; line " + i + " holds " + found;
+            }
         }
+        return "";
+    }
 
-        ProblemCode code() {
-            return code;
-        }
-
-        Place place() {
-            return place;
-        }
-
-        String what() {
-            return what;
-        }
-
-        String advice() {
-            return advice;
+    private void documents(Consumer<YamlNode> roots) throws YamlException {
+        try {
+            while (parser.hasNext()) {
+                if (next().getEventId() == Event.ID.DocumentStart) {
+                    parts = 0;
+                    roots.accept(value(next(), 0));
+                }
+            }
+        } catch (MarkedYamlEngineException e) {
+            throw new YamlException(Reason.SYNTAX, place(e.getProblemMark()), e.getProblem());
+        } catch (ReaderException e) {
+            // The reader runs ahead of the events, so the line is unknown.
+            throw new YamlException(
+                    Reason.SYNTAX, new Place(file, 0, 0), String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            // The YAML engine throws exceptions of other types for some malformed texts, such as a
+            // NumberFormatException for an invalid escape.
+            String what = e instanceof YamlEngineException ? e.getMessage() : "malformed text";
+            throw new YamlException(Reason.SYNTAX, place(Optional.empty()), String.valueOf(what));
         }
     }
 
-    /** Returns the root node. The parser must have just returned the start of the document. */
-    YamlNode build(ParserImpl parser) {
-        parts = 0;
-        return node(parser, next.apply(parser), 0);
+    private Event next() {
+        Event event = parser.next();
+        lastSeenLine = Math.max(lastSeenLine, place(event.getStartMark()).line());
+        return event;
     }
 
-    private YamlNode node(ParserImpl parser, Event event, int depth) {
-        Place place = places.apply(event.getStartMark());
-        checkBounds(place, depth);
+    private Place place(Optional<Mark> mark) {
+        return mark.map(m -> new Place(file, linesBefore + m.getLine() + 1, m.getColumn() + 1))
+                .orElseGet(() -> new Place(file, lastSeenLine, 0));
+    }
+
+    private YamlNode node(Event event, int depth) throws YamlException {
+        Place place = place(event.getStartMark());
+        if (depth > DdlLimits.MAX_DEPTH) {
+            throw new YamlException(
+                    Reason.TOO_DEEP,
+                    place,
+                    "nested deeper than " + DdlLimits.MAX_DEPTH + " levels");
+        }
         if (event instanceof AliasEvent) {
-            throw notAllowed(place, "aliases (*name)", "write the value out");
+            throw notAllowed(Reason.ALIAS, place, "aliases (*name)");
+        }
+        if (strict) {
+            checkStrictly(event, place);
+        }
+        return switch (event) {
+            case ScalarEvent scalar -> scalar(scalar, place);
+            case MappingStartEvent _ -> mapping(place, depth);
+            case SequenceStartEvent _ -> items(place, depth);
+            default -> throw new YamlException(Reason.SYNTAX, place, "a value is missing here");
+        };
+    }
+
+    private void checkStrictly(Event event, Place place) throws YamlException {
+        if (++parts > DdlLimits.MAX_PARTS) {
+            throw new YamlException(
+                    Reason.TOO_MANY_VALUES,
+                    place,
+                    "more than " + DdlLimits.MAX_PARTS + " values in one document");
         }
         if (event instanceof NodeEvent node && node.getAnchor().isPresent()) {
-            throw notAllowed(place, "anchors (&name)", "write the value where it is needed");
+            throw notAllowed(Reason.ANCHOR, place, "anchors (&name)");
         }
-        if (event instanceof ScalarEvent scalar) {
-            return scalar(scalar, place);
+        if (tag(event).isPresent()) {
+            throw notAllowed(Reason.TAG, place, "tags (!name)");
         }
-        if (event instanceof CollectionStartEvent start) {
-            if (start.getTag().isPresent()) {
-                throw notAllowed(place, "tags (!name)", "remove the tag");
-            }
-            return start instanceof MappingStartEvent
-                    ? mapping(parser, place, depth)
-                    : items(parser, place, depth);
-        }
-        throw new Refused(
-                ProblemCode.INVALID_YAML, place, "a value is missing here", "add it or the field");
-    }
-
-    private YamlNode.Scalar scalar(ScalarEvent scalar, Place place) {
-        if (scalar.getTag().isPresent()) {
-            throw notAllowed(place, "tags (!name)", "remove the tag");
-        }
-        if (scalar.getValue().length() > DdlLimits.MAX_SCALAR) {
-            throw new Refused(
-                    ProblemCode.TOO_LARGE,
+        int length = event instanceof ScalarEvent scalar ? scalar.getValue().length() : 0;
+        if (length > DdlLimits.MAX_SCALAR) {
+            throw new YamlException(
+                    Reason.TEXT_TOO_LONG,
                     place,
                     "a text of "
-                            + scalar.getValue().length()
+                            + length
                             + " characters, "
                             + DdlLimits.MAX_SCALAR
-                            + " are allowed",
-                    "shorten it");
+                            + " are allowed");
         }
-        return new YamlNode.Scalar(scalar.getValue(), scalar.isPlain(), place);
     }
 
-    private YamlNode.Mapping mapping(ParserImpl parser, Place place, int depth) {
+    /** A tag quotes a text: {@code !!str null} is a word. */
+    private static YamlNode.Scalar scalar(ScalarEvent scalar, Place place) {
+        boolean plain = scalar.isPlain() && scalar.getTag().isEmpty();
+        return new YamlNode.Scalar(scalar.getValue(), plain, place);
+    }
+
+    /** Reads a node that is not a key. The tag {@code !!null} empties a text or a document. */
+    private YamlNode value(Event event, int depth) throws YamlException {
+        YamlNode node = node(event, depth);
+        boolean emptied =
+                tag(event).filter(Tag.NULL.getValue()::equals).isPresent()
+                        && (depth == 0 || node instanceof YamlNode.Scalar);
+        return emptied ? new YamlNode.Scalar("", true, node.place()) : node;
+    }
+
+    private static Optional<String> tag(Event event) {
+        return switch (event) {
+            case ScalarEvent scalar -> scalar.getTag();
+            case CollectionStartEvent start -> start.getTag();
+            default -> Optional.empty();
+        };
+    }
+
+    private YamlNode.Mapping mapping(Place place, int depth) throws YamlException {
         List<YamlNode.Entry> entries = new ArrayList<>();
-        for (Event event = next.apply(parser);
-                event.getEventId() != Event.ID.MappingEnd;
-                event = next.apply(parser)) {
-            YamlNode key = node(parser, event, depth + 1);
+        for (Event event = next(); event.getEventId() != Event.ID.MappingEnd; event = next()) {
+            YamlNode key = node(event, depth + 1);
             if (!(key instanceof YamlNode.Scalar name)) {
-                throw notAllowed(key.place(), "lists and mappings as keys", "use a plain name");
+                throw notAllowed(Reason.COMPLEX_KEY, key.place(), "lists and mappings as keys");
             }
-            entries.add(new YamlNode.Entry(name, node(parser, next.apply(parser), depth + 1)));
+            entries.add(new YamlNode.Entry(name, value(next(), depth + 1)));
         }
         return new YamlNode.Mapping(List.copyOf(entries), place);
     }
 
-    private YamlNode.Items items(ParserImpl parser, Place place, int depth) {
+    private YamlNode.Items items(Place place, int depth) throws YamlException {
         List<YamlNode> values = new ArrayList<>();
-        for (Event event = next.apply(parser);
-                event.getEventId() != Event.ID.SequenceEnd;
-                event = next.apply(parser)) {
-            values.add(node(parser, event, depth + 1));
+        for (Event event = next(); event.getEventId() != Event.ID.SequenceEnd; event = next()) {
+            values.add(value(event, depth + 1));
         }
         return new YamlNode.Items(List.copyOf(values), place);
     }
 
-    private void checkBounds(Place place, int depth) {
-        if (depth > DdlLimits.MAX_DEPTH) {
-            throw new Refused(
-                    ProblemCode.TOO_LARGE,
-                    place,
-                    "nested deeper than " + DdlLimits.MAX_DEPTH + " levels",
-                    "reduce the nesting");
-        }
-        if (++parts > DdlLimits.MAX_PARTS) {
-            throw new Refused(
-                    ProblemCode.TOO_LARGE,
-                    place,
-                    "more than " + DdlLimits.MAX_PARTS + " values in one document",
-                    "split the document");
-        }
-    }
-
-    private static Refused notAllowed(Place place, String what, String advice) {
-        return new Refused(
-                ProblemCode.INVALID_YAML, place, what + " are not allowed in documents", advice);
+    private static YamlException notAllowed(Reason reason, Place place, String what) {
+        return new YamlException(reason, place, what + " are not allowed in documents");
     }
 }

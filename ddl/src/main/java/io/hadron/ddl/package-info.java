@@ -1,4 +1,7 @@
-/** Parses and writes DDL documents. The server and offline checks share this code. */
+/**
+ * Parses and writes DDL documents, and reads the YAML of settings. The server and offline checks
+ * share this code.
+ */
 @NullMarked
 package io.hadron.ddl;
 
