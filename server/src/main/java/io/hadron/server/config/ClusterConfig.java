@@ -14,11 +14,11 @@ public record ClusterConfig(
         @Setting(
                         value = "",
                         doc =
-                                "Broker addresses (host:port, separated by commas) of nodes of the cluster"
+                                "Broker addresses (host:port) of nodes of the cluster"
                                         + " that a new node joins. Empty: a new node begins a cluster of its own."
                                         + " When a member starts, it also looks for the other nodes there, in case their"
                                         + " addresses have changed.")
-                String join,
+                List<String> join,
         @Setting(
                         value = "true",
                         doc =
@@ -29,7 +29,7 @@ public record ClusterConfig(
 
     public ClusterConfig {
         secret = secret.strip();
-        join = join.strip();
+        join = List.copyOf(join);
         Checks.that(
                 secret.isEmpty() || (secret.length() >= 8 && secret.length() <= 1024),
                 "cluster.secret must have 8 to 1,024 characters");

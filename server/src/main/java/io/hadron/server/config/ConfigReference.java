@@ -1,9 +1,8 @@
 package io.hadron.server.config;
 
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 
 /** All settings in the order of the config file: the source of the reference page. */
 public final class ConfigReference {
@@ -14,7 +13,7 @@ public final class ConfigReference {
      * @param type form of the value, for people
      * @param defaultText the default, as written in a file
      * @param meaning what it does
-     * @param variable the environment variable that overrides it
+     * @param variable the environment variable that overrides it; empty for a key in a list
      */
     public record Row(
             String name, String type, String defaultText, String meaning, String variable) {}
@@ -28,58 +27,72 @@ public final class ConfigReference {
 
     private ConfigReference() {}
 
-    /** All sections with their settings. */
+    /** All sections with their settings. A nested section follows its parent. */
     public static List<Group> groups() {
+        return groups(ServerConfig.class);
+    }
+
+    static List<Group> groups(Class<? extends Record> type) {
         List<Group> groups = new ArrayList<>();
-        for (RecordComponent section : ServerConfig.class.getRecordComponents()) {
-            List<Row> rows = new ArrayList<>();
-            for (RecordComponent key : section.getType().getRecordComponents()) {
-                rows.add(row(section.getName(), key));
+        for (SettingKey key : SettingKey.root(type).tree().skip(1).toList()) {
+            if (key instanceof SettingKey.Group section) {
+                List<Row> rows =
+                        section.keys().stream().flatMap(inner -> row(inner).stream()).toList();
+                groups.add(new Group(section.name(), section.doc(), rows));
             }
-            groups.add(
-                    new Group(
-                            section.getName(), section.getAnnotation(Section.class).value(), rows));
         }
         return groups;
     }
 
     /** The reference as a Markdown page. */
     public static String markdown() {
+        return markdown(groups());
+    }
+
+    static String markdown(List<Group> groups) {
         StringBuilder page = new StringBuilder("# Server configuration\n\n");
         page.append("Generated from the config records; do not edit.\n\n");
         page.append(
                 "Pass a file with `hadron server start --config FILE`. Every setting can also be ");
         page.append("given as an environment variable, which wins over the file.\n");
+        page.append("A list is written `[a, b]` or `a,b` in the file, and `a,b` in a variable.\n");
         page.append(
                 "Variables that Kubernetes and Docker set for services, such as `HADRON_ADMIN_PORT=tcp://10.43.7.1:7480`, are no settings.\n");
-        for (Group group : groups()) {
+        for (Group group : groups) {
             page.append("\n## ").append(group.name()).append("\n\n");
             page.append(group.meaning()).append("\n\n");
             page.append(
                     "| setting | type | default | meaning | variable |\n|---|---|---|---|---|\n");
             for (Row row : group.rows()) {
-                String shown = row.defaultText().isEmpty() ? "" : "`" + row.defaultText() + "`";
+                String shown = code(row.defaultText());
                 page.append("| `").append(row.name()).append("` | ").append(row.type());
                 page.append(" | ").append(shown).append(" | ").append(row.meaning());
-                page.append(" | `").append(row.variable()).append("` |\n");
+                page.append(" | ").append(code(row.variable())).append(" |\n");
             }
         }
         return page.toString();
     }
 
-    static String variable(String name) {
-        return "HADRON_"
-                + name.replaceAll("([A-Z])", "_$1").replace('.', '_').toUpperCase(Locale.ROOT);
+    private static String code(String text) {
+        return text.isEmpty() ? "" : "`" + text + "`";
     }
 
-    private static Row row(String section, RecordComponent key) {
-        Setting setting = key.getAnnotation(Setting.class);
-        String name = section + "." + key.getName();
-        return new Row(
-                name,
-                SettingType.name(key.getType()),
-                setting.value(),
-                setting.doc(),
-                variable(name));
+    private static Optional<Row> row(SettingKey key) {
+        return switch (key) {
+            case SettingKey.Group _ -> Optional.empty();
+            case SettingKey.GroupList(String name, SettingKey.Group entry) ->
+                    Optional.of(
+                            new Row(
+                                    name,
+                                    "list of maps; YAML in the variable",
+                                    "",
+                                    entry.doc(),
+                                    key.variable()));
+            case SettingKey.Value(String name, Class<?> type, boolean isList, Setting setting) -> {
+                String form = (isList ? "list of " : "") + SettingType.name(type);
+                yield Optional.of(
+                        new Row(name, form, setting.value(), setting.doc(), key.variable()));
+            }
+        };
     }
 }

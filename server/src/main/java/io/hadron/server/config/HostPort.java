@@ -1,6 +1,5 @@
 package io.hadron.server.config;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -39,14 +38,8 @@ public record HostPort(String host, int port) {
         return host.indexOf(':') >= 0 ? "[" + bare(host) + "]" : host;
     }
 
-    static List<HostPort> list(String setting, String text) {
-        List<HostPort> found = new ArrayList<>();
-        for (String part : text.split(",")) {
-            if (!part.isBlank()) {
-                found.add(parse(setting, part.strip()));
-            }
-        }
-        return List.copyOf(found);
+    static List<HostPort> list(String setting, List<String> texts) {
+        return texts.stream().map(text -> parse(setting, text)).toList();
     }
 
     /**

@@ -10,52 +10,53 @@ import org.jspecify.annotations.Nullable;
 
 /** The names of all settings, and suggestions for unknown names. */
 final class KnownSettings {
+    private final SettingKey.Group root;
     private final Set<String> sections = new LinkedHashSet<>();
     private final Set<String> names = new LinkedHashSet<>();
-    private final Map<String, String> nameByVariable = new LinkedHashMap<>();
+    private final Map<String, SettingKey> byVariable = new LinkedHashMap<>();
 
-    KnownSettings() {
-        for (ConfigReference.Group group : ConfigReference.groups()) {
-            sections.add(group.name());
-            for (ConfigReference.Row row : group.rows()) {
-                names.add(row.name());
-                nameByVariable.put(row.variable(), row.name());
-            }
+    KnownSettings(Class<? extends Record> type) {
+        root = SettingKey.root(type);
+        for (SettingKey section : root.keys()) {
+            sections.add(section.name());
+            section.tree().skip(1).forEach(this::add);
         }
     }
 
-    boolean isSection(String name) {
-        return sections.contains(name);
+    private void add(SettingKey key) {
+        names.add(key.name());
+        String variable = key instanceof SettingKey.Group ? "" : key.variable();
+        // The keys tlsKey and tls.key would share a variable.
+        if (!variable.isEmpty() && byVariable.put(variable, key) != null) {
+            throw new IllegalStateException("two settings have the variable " + variable);
+        }
     }
 
-    boolean isSetting(String name) {
-        return names.contains(name);
+    SettingKey.Group root() {
+        return root;
     }
 
-    @Nullable String nameOf(String variable) {
-        return nameByVariable.get(variable);
+    @Nullable SettingKey keyOf(String variable) {
+        return byVariable.get(variable);
     }
 
-    /** Whether a variable looks like a misspelled setting. */
+    /** Returns true if a variable may be a misspelled setting. */
     boolean looksLikeSetting(String variable) {
-        for (String section : sections) {
-            if (variable.startsWith(ConfigReference.variable(section) + "_")) {
-                return true;
-            }
+        return root.keys().stream()
+                .anyMatch(section -> variable.startsWith(section.variable() + "_"));
+    }
+
+    String unknownKey(SettingKey.Group parent, String name) {
+        if (parent.name().isEmpty()) {
+            return "unknown section " + Quoted.of(name) + hint(name, sections);
         }
-        return false;
-    }
-
-    String unknownSection(String given) {
-        return "unknown section " + Quoted.of(given) + hint(given, sections);
-    }
-
-    String unknownSetting(String given) {
-        return "unknown setting " + Quoted.of(given) + hint(given, names);
+        return names.contains(name)
+                ? name + " must be written as nested keys, without dots"
+                : "unknown setting " + Quoted.of(name) + hint(name, names);
     }
 
     String unknownVariable(String given) {
-        return "unknown variable" + hint(given, nameByVariable.keySet());
+        return "unknown variable" + hint(given, byVariable.keySet());
     }
 
     private static String hint(String given, Set<String> candidates) {

@@ -22,7 +22,7 @@ final class SettingType {
         if (type == String.class) {
             return text;
         }
-        if (type == int.class) {
+        if (type == int.class || type == Integer.class) {
             return parseInt(text);
         }
         if (type == boolean.class) {
@@ -54,7 +54,7 @@ final class SettingType {
         if (type == Path.class) {
             return "path";
         }
-        if (type == int.class) {
+        if (type == int.class || type == Integer.class) {
             return "number";
         }
         if (type == boolean.class) {

@@ -120,7 +120,7 @@ final class OldCopyCheck implements ControllerListener {
                 "cluster.join ({}) has no effect: this node is the only member of the cluster {} in {}."
                         + " To join another cluster, stop the node, move that directory away, and start it"
                         + " again; its streams do not come along. Otherwise remove cluster.join",
-                config.cluster().join(),
+                String.join(",", config.cluster().join()),
                 self.clusterId(),
                 config.node().data());
     }

@@ -232,7 +232,7 @@ class ConfigTest {
         assertThat(problems("listen: {port: [1\n").getFirst()).contains("not YAML");
         assertThat(problems("- 1\n- 2\n").getFirst()).contains("expected sections");
         assertThat(problems("hello").getFirst()).contains("expected sections");
-        assertThat(problems("? [a]\n: 1\n").getFirst()).contains("calar key");
+        assertThat(problems("? [a]\n: 1\n").getFirst()).contains("keys must be plain words");
         assertThat(problems("listen: !!javax.script.ScriptEngineManager {port: 1}"))
                 .hasSizeLessThan(2);
         assertThat(problems("x".repeat(2 << 20)).getFirst()).contains("longer than");
@@ -404,6 +404,24 @@ class ConfigTest {
         Files.write(file, "a: 1\nnode: {id: ä}\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> ConfigLoader.load(file, Map.of()))
                 .hasMessageContaining("line 2 is not UTF-8 text");
+    }
+
+    @Test
+    void settingsMayUseYamlThatDocumentsRefuse() {
+        ServerConfig config =
+                ConfigLoader.parse(
+                        "t",
+                        "%YAML 1.2\n---\nlisten: &a {port: !!int 1}\nnode: {id: !!str null, data: ~}");
+        assertThat(config.listen().port()).isEqualTo(1);
+        assertThat(config.node().id()).isEqualTo("null");
+        assertThat(config.node().data()).isEqualTo(Path.of(System.getProperty("user.home")));
+    }
+
+    @Test
+    void theNodesToJoinMayBeAList() {
+        assertThat(ConfigLoader.parse("t", "cluster: {secret: abcdefgh, join: [a:1, b:2]}"))
+                .isEqualTo(
+                        ConfigLoader.parse("t", "cluster: {secret: abcdefgh, join: 'a:1, b:2,'}"));
     }
 
     @Test

@@ -26,8 +26,15 @@ final class SettingFacts {
         Facts facts = new Facts();
         for (ConfigReference.Group group : ConfigReference.groups()) {
             for (ConfigReference.Row row : group.rows()) {
-                facts.add("setting/" + row.name(), row.type() + ", default " + row.defaultText());
-                facts.add("variable/" + row.variable());
+                // A setting may become a list, which still takes one value, but not the reverse.
+                String type = row.type().replaceFirst("^list of ", "");
+                facts.add("setting/" + row.name(), type + ", default " + row.defaultText());
+                if (!type.equals(row.type())) {
+                    facts.add("setting/" + row.name() + "/list");
+                }
+                if (!row.variable().isEmpty()) {
+                    facts.add("variable/" + row.variable());
+                }
             }
         }
         for (String place :
