@@ -1,7 +1,6 @@
 package io.hadron.client;
 
 import io.hadron.client.admin.Admin;
-import io.hadron.client.internal.ClientRuntime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -43,7 +42,7 @@ public interface HadronClient extends AutoCloseable {
      * @throws HadronException.Unavailable if no node answers within the connect timeout
      */
     static HadronClient connect(ClientOptions options) {
-        return ClientRuntime.connect(options);
+        return RuntimeLoader.connect(options);
     }
 
     /**

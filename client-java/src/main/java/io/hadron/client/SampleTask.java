@@ -1,6 +1,5 @@
 package io.hadron.client;
 
-import io.hadron.client.internal.net.SingleRecords;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,7 +13,7 @@ public final class SampleTask implements StageTask {
     private final int attempt;
 
     SampleTask(Event root) {
-        this(message(root, 0), Map.of(), 1);
+        this(new SampleMessage(root, 0), Map.of(), 1);
     }
 
     private SampleTask(Message root, Map<String, Message> inputs, int attempt) {
@@ -23,23 +22,10 @@ public final class SampleTask implements StageTask {
         this.attempt = attempt;
     }
 
-    private static Message message(Event event, int place) {
-        return SingleRecords.read(
-                SingleRecords.write(
-                        event.timestamp() == Event.NOW
-                                ? System.currentTimeMillis()
-                                : event.timestamp(),
-                        event,
-                        event.publishedHeaders(() -> "sample", "/sample")),
-                "default/sample",
-                place,
-                place);
-    }
-
     /** Adds the output of another stage under the name {@code stage.output}. */
     public SampleTask input(String name, Event event) {
         Map<String, Message> more = new LinkedHashMap<>(inputs);
-        more.put(name, message(event, -1));
+        more.put(name, new SampleMessage(event, -1));
         return new SampleTask(root, Collections.unmodifiableMap(more), attempt);
     }
 

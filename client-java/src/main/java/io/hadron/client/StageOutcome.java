@@ -1,6 +1,7 @@
 package io.hadron.client;
 
-import io.hadron.client.internal.topic.TopicRules;
+import io.hadron.client.internal.text.TopicText;
+import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,8 +47,12 @@ public sealed interface StageOutcome {
          * @throws HadronException.Invalid if the topic's name is malformed
          */
         public Done notice(String topic, Event event) {
+            String problem = TopicText.problem(topic, false);
+            if (problem != null) {
+                throw HadronException.of(Fault.of(ErrorCode.INVALID_NAME, problem));
+            }
             List<Notice> more = new ArrayList<>(notices);
-            more.add(new Notice(TopicRules.topic(topic), event));
+            more.add(new Notice(topic, event));
             return new Done(outputs, more);
         }
 

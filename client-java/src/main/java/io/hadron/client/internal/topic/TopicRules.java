@@ -4,6 +4,7 @@ import io.hadron.client.Event;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.SingleRecords;
+import io.hadron.client.internal.text.TopicText;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TopicNames;
 import io.hadron.proto.batch.BatchBuilder;
@@ -17,7 +18,7 @@ public final class TopicRules {
     private TopicRules() {}
 
     /** Returns the topic, or throws {@link HadronException.Invalid}. */
-    public static String topic(String topic) {
+    static String topic(String topic) {
         return checked(topic, false);
     }
 
@@ -32,14 +33,9 @@ public final class TopicRules {
     }
 
     private static String checked(String name, boolean pattern) {
-        String problem = TopicNames.problem(name, pattern);
+        String problem = TopicText.problem(name, pattern);
         if (problem != null) {
-            throw Failures.of(
-                    ErrorCode.INVALID_NAME,
-                    "\""
-                            + name.substring(0, Math.min(name.length(), TopicNames.MAX_LENGTH))
-                            + "\": "
-                            + problem);
+            throw Failures.of(ErrorCode.INVALID_NAME, problem);
         }
         return name;
     }
