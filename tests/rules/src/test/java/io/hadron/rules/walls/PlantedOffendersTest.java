@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.hadron.cli.planted.OffsetManager;
+import io.hadron.client.RootRing;
+import io.hadron.client.planted.BelowRoot;
 import io.hadron.client.planted.NosyClient;
 import io.hadron.control.planted.FramingDriver;
 import io.hadron.control.planted.Impatient;
@@ -103,6 +105,12 @@ class PlantedOffendersTest {
                 .anyMatch(line -> line.contains("PeerRing"));
         assertThat(violations("core has no cycles", PartitionPeer.class, ConsumerPeer.class))
                 .isEmpty();
+    }
+
+    @Test
+    void aRootPackageIsPartOfCycles() {
+        assertThat(violations("client has no cycles", RootRing.class, BelowRoot.class))
+                .anyMatch(line -> line.contains("RootRing"));
     }
 
     @Test

@@ -241,7 +241,7 @@ final class Walls {
 
     /** No two packages of a module need each other, directly or through others. */
     static ArchRule packagesAreLayered(String module) {
-        return slices().matching("io.hadron." + module + ".(**)")
+        return slices().assignedFrom(new ModulePackages("io.hadron." + module))
                 .should()
                 .beFreeOfCycles()
                 .because("a package that needs its users cannot be read or tested without them")
