@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the Java examples of the guides. */
+/** Runs the examples of the guides and the pipeline of the README. */
 @Timeout(60)
 class GuidesTest {
     private final String documents = "../../examples/orders/fulfil.yaml";
@@ -40,6 +40,38 @@ class GuidesTest {
                 .isNotEmpty()
                 .allSatisfy(example ->
                         assertThat(source).contains(example.group(1).replaceAll("\\s", "")));
+    }
+
+    @Test
+    void thePipelineOfTheReadme() throws IOException {
+        String readme = Files.readString(Path.of("../../README.md"));
+        String pipeline =
+                Pattern.compile("(?s)`{3}yaml(.*?)`{3}")
+                        .matcher(readme)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1);
+        List<String> shipped = new CopyOnWriteArrayList<>();
+        try (LocalHadron hadron = LocalHadron.start()) {
+            for (String stream : List.of("orders", "stock", "payments")) {
+                hadron.applyYaml("{kind: Stream, metadata: {name: " + stream + "}}");
+            }
+            hadron.applyYaml(pipeline);
+            hadron.stage("fulfil", "reserve")
+                    .handle(_ -> StageOutcome.done().output("reserved", Event.record(null, "7a")));
+            hadron.stage("fulfil", "charge")
+                    .handle(_ -> StageOutcome.done().output("paid", Event.record(null, "49")));
+            hadron.stage("fulfil", "ship")
+                    .handle(task -> {
+                        shipped.add(task.input("reserve.reserved").valueText());
+                        shipped.add(task.input("charge.paid").valueText());
+                        return StageOutcome.done();
+                    });
+
+            hadron.publish("orders", Event.ofType("order.created", "17"));
+            assertThat(shipped).containsExactly("7a", "49");
+        }
     }
 
     @Test
