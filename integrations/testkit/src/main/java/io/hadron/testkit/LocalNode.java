@@ -25,6 +25,8 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.ObjectId;
+import io.hadron.server.api.Api;
+import io.hadron.server.api.ServingWatch;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ConfigLoader;
@@ -37,8 +39,7 @@ import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.peer.PeerGate;
 import io.hadron.server.peer.PeerVersions;
-import io.hadron.server.request.Requests;
-import io.hadron.server.request.ServingWatch;
+import io.hadron.server.request.Dispatcher;
 import io.hadron.server.topic.TopicPeers;
 import io.hadron.server.topic.TopicRouter;
 import io.hadron.storage.OpenRequest;
@@ -78,6 +79,7 @@ final class LocalNode implements AutoCloseable {
     private final VirtualShard shard = new VirtualShard(store, MEMORY_BYTES);
     private final LocalController controller = new LocalController(shard::now);
     private final ReplicaDirector director = director();
+    private final Api api;
     private final NetworkServer network;
     private final Runnable takeClockBack;
 
@@ -95,17 +97,12 @@ final class LocalNode implements AutoCloseable {
             director.onEvents(state, events);
             watch.changed();
         });
+        api = new Api(config, node(), controller::current, partitions, watch, TrafficObserver.NONE);
         NetworkContext context =
                 new NetworkContext(
                         config,
                         new NodeGreeting(cluster.toString(), SELF.toString(), VERSION),
-                        Requests.handler(
-                                config,
-                                node(),
-                                controller::current,
-                                partitions,
-                                watch,
-                                TrafficObserver.NONE),
+                        new Dispatcher(api),
                         new NetworkEvents() {});
         network = NetworkServer.start(new NodePorts(config), context, buffers);
         takeClockBack = EventClock.lend(network.port(), shard::now);
@@ -180,7 +177,7 @@ final class LocalNode implements AutoCloseable {
                 List.of(shard));
     }
 
-    private Requests.Node node() {
+    private Api.Node node() {
         ClusterSight sight =
                 new ClusterSight() {
                     @Override
@@ -198,7 +195,7 @@ final class LocalNode implements AutoCloseable {
                         return List.of();
                     }
                 };
-        return new Requests.Node(
+        return new Api.Node(
                 SELF,
                 VERSION,
                 controller::submit,
@@ -215,6 +212,10 @@ final class LocalNode implements AutoCloseable {
 
     PooledBuffers buffers() {
         return buffers;
+    }
+
+    Api api() {
+        return api;
     }
 
     VirtualShard shard() {

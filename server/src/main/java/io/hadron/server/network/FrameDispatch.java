@@ -117,7 +117,8 @@ final class FrameDispatch implements FrameSink {
         boolean large = frameBytes > limits.frameBytes() || payloadBytes > limits.batchBytes();
         OptionalLong target = large ? targetOf(method, head, headBytes) : OptionalLong.empty();
         if (target.isPresent()) {
-            Failure refusal = context.handler().judgeLarge(target.getAsLong(), payloadBytes);
+            Failure refusal =
+                    context.handler().judgeLarge(session, target.getAsLong(), payloadBytes);
             if (refusal != null) {
                 return refusal;
             }

@@ -54,8 +54,8 @@ final class GatedHandler implements RequestHandler {
     }
 
     @Override
-    public @Nullable Failure judgeLarge(long group, int batchBytes) {
-        return open ? handler.judgeLarge(group, batchBytes) : notReady();
+    public @Nullable Failure judgeLarge(Session session, long group, int batchBytes) {
+        return open ? handler.judgeLarge(session, group, batchBytes) : notReady();
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.hadron.raft.ControllerHooks;
 import io.hadron.raft.ControllerMetrics;
 import io.hadron.server.admin.AdminServer;
 import io.hadron.server.admin.Readiness;
+import io.hadron.server.api.Api;
+import io.hadron.server.api.ServingWatch;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.logging.StandardError;
@@ -19,8 +21,7 @@ import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.peer.ClusterSecret;
 import io.hadron.server.peer.NettyPeerNetwork;
 import io.hadron.server.peer.PeerSelf;
-import io.hadron.server.request.Requests;
-import io.hadron.server.request.ServingWatch;
+import io.hadron.server.request.Dispatcher;
 import io.hadron.storage.Store;
 import java.io.IOException;
 import java.util.List;
@@ -190,8 +191,8 @@ public final class HadronNode implements AutoCloseable {
     private GatedHandler openBrokerPort(
             NodeIdentity identity, NodeStorage storage, HostedGroups groups, ServingWatch watch)
             throws NodeStartException {
-        Requests.Node node =
-                new Requests.Node(
+        Api.Node node =
+                new Api.Node(
                         identity.self(),
                         version,
                         controller,
@@ -202,13 +203,14 @@ public final class HadronNode implements AutoCloseable {
                         groups.topics());
         GatedHandler gate =
                 new GatedHandler(
-                        Requests.handler(
-                                config,
-                                node,
-                                controller::metadata,
-                                partitions,
-                                watch,
-                                groups.traffic()),
+                        new Dispatcher(
+                                new Api(
+                                        config,
+                                        node,
+                                        controller::metadata,
+                                        partitions,
+                                        watch,
+                                        groups.traffic())),
                         () -> readiness.get());
         NodeGreeting greeting =
                 new NodeGreeting(

@@ -5,8 +5,8 @@ import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerListener;
 import io.hadron.raft.LeaderDuty;
+import io.hadron.server.api.ServingWatch;
 import io.hadron.server.cluster.ClusterMember;
-import io.hadron.server.request.ServingWatch;
 import java.util.List;
 
 /** Passes the cluster controller's events to the parts of the node. */

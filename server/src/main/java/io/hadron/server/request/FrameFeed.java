@@ -11,8 +11,7 @@ import java.util.List;
 
 /** Sends the frames of a channel. They carry the correlation id of the request that opened it. */
 record FrameFeed<A extends MessageLite, P extends MessageLite>(
-        Caller caller, Session session, Method method, long correlation, Runnable ended)
-        implements Feed<A, P> {
+        Caller caller, Session session, Method method, long correlation) implements Feed<A, P> {
 
     @Override
     public void opened(A answer) {
@@ -36,7 +35,6 @@ record FrameFeed<A extends MessageLite, P extends MessageLite>(
 
     @Override
     public void end(Failure failure) {
-        ended.run();
         session.fail(method, correlation, failure);
     }
 }

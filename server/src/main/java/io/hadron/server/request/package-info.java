@@ -1,7 +1,6 @@
 /**
- * The handlers of all requests. {@link io.hadron.server.request.Requests} has the table of them.
- * Requests on data go to the shard of their partition. Requests on schema, groups and the cluster
- * run on virtual threads, where they may wait.
+ * The adapter of the native protocol: it turns request frames into calls of {@link
+ * io.hadron.server.api.Api}, and their answers into frames.
  */
 @NullMarked
 package io.hadron.server.request;

@@ -28,9 +28,4 @@ public interface Request {
 
     /** Releases the frame's memory. */
     void release();
-
-    /** Answers with a header and no payload. */
-    default void respond(MessageLite header) {
-        session().respond(method(), correlation(), header, java.util.List.of());
-    }
 }

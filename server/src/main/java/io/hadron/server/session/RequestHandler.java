@@ -19,7 +19,7 @@ public interface RequestHandler {
      * @param group control group of the target partition
      * @return the refusal, or null
      */
-    @Nullable Failure judgeLarge(long group, int batchBytes);
+    @Nullable Failure judgeLarge(Session session, long group, int batchBytes);
 
     /** Answers a request; takes it over. */
     void handle(Request request);

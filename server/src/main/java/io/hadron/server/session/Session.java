@@ -1,7 +1,6 @@
 package io.hadron.server.session;
 
 import com.google.protobuf.MessageLite;
-import io.hadron.control.session.Caller;
 import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
@@ -20,10 +19,6 @@ public interface Session {
 
     /** Remote address, for logs and `group describe`. */
     String remoteAddress();
-
-    default Caller caller() {
-        return new Caller(id(), clientName(), remoteAddress());
-    }
 
     boolean isOpen();
 

@@ -45,7 +45,7 @@ final class EchoHandler implements RequestHandler {
     }
 
     @Override
-    public Failure judgeLarge(long group, int batchBytes) {
+    public Failure judgeLarge(Session session, long group, int batchBytes) {
         return group == LARGE_GROUP
                 ? null
                 : Failures.of(ErrorCode.BATCH_TOO_LARGE, "batch of " + batchBytes + " bytes");

@@ -1,38 +1,112 @@
 package io.hadron.server.request;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.DescribeRequest;
+import io.hadron.proto.wire.ObjectRef;
+import io.hadron.server.api.AdminOperations;
+import io.hadron.server.api.Api;
+import io.hadron.server.api.DataOperations;
+import io.hadron.server.api.Operation;
+import io.hadron.server.api.Shop;
+import io.hadron.server.api.access.Right;
+import io.hadron.server.session.RecordingSession;
+import io.hadron.server.session.Request;
+import io.hadron.server.session.Session;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DispatcherTest {
+    private final Api api = Shop.api();
+    private final Dispatcher dispatcher = new Dispatcher(api);
+    private final RecordingSession session = new RecordingSession();
+
     @Test
     void takesExactlyOneRowForEachMethod() {
-        List<Route> all = rows();
-        assertThatCode(() -> dispatcher(all)).doesNotThrowAnyException();
+        List<Operation<?>> twice = new ArrayList<>(Api.operations());
+        twice.add(AdminOperations.AUDIT);
+        assertThatThrownBy(() -> Dispatcher.byMethod(twice)).hasMessageContaining("AUDIT");
 
-        List<Route> twice = new ArrayList<>(all);
-        twice.add(row(Method.AUDIT));
-        assertThatThrownBy(() -> dispatcher(twice)).hasMessageContaining("AUDIT");
-
-        List<Route> lacking = new ArrayList<>(all);
-        lacking.removeIf(route -> route.method() == Method.FETCH);
-        assertThatThrownBy(() -> dispatcher(lacking)).hasMessageContaining("FETCH");
+        List<Operation<?>> lacking = new ArrayList<>(Api.operations());
+        lacking.remove(DataOperations.FETCH);
+        assertThatThrownBy(() -> Dispatcher.byMethod(lacking)).hasMessageContaining("FETCH");
     }
 
-    private static List<Route> rows() {
-        return Arrays.stream(Method.values()).map(DispatcherTest::row).toList();
+    @ParameterizedTest
+    @EnumSource(names = "CLOSE", mode = EnumSource.Mode.EXCLUDE)
+    void everyMethodPassesTheCheck(Method method) throws Exception {
+        List<Caller> asked = new CopyOnWriteArrayList<>();
+        api.enforce((caller, _, _) -> {
+            asked.add(caller);
+            return false;
+        });
+        dispatcher.opened(session);
+        BareRequest request = new BareRequest(session, method, new CompletableFuture<>());
+
+        dispatcher.handle(request);
+
+        assertThat(session.failed.get(1, TimeUnit.MINUTES).getMessage())
+                .matches("the caller lacks the right .*|this node has no partition .*");
+        assertThat(asked)
+                .containsOnly(
+                        new Caller(session.id(), session.clientName(), session.remoteAddress()));
+        assertThat(request.released.get(1, TimeUnit.MINUTES)).isTrue();
     }
 
-    private static Route row(Method method) {
-        return Route.atOnce(method, (request, channels) -> {});
+    @Test
+    void aLargeBatchIsCheckedBeforeItTakesMemory() {
+        long orders = Shop.partition("orders", 0);
+        dispatcher.opened(session);
+        assertThat(dispatcher.judgeLarge(session, orders, 1_000)).isNull();
+
+        api.enforce((_, right, _) -> right != Right.PUBLISH);
+        assertThat(dispatcher.judgeLarge(session, orders, 1_000)).isNotNull();
     }
 
-    private static Dispatcher dispatcher(List<Route> routes) {
-        return new Dispatcher(routes, (group, batchBytes) -> null, Runnable::run);
+    /** The smallest request that gets as far as the check. */
+    private record BareRequest(Session session, Method method, CompletableFuture<Boolean> released)
+            implements Request {
+        private static final DescribeRequest DESCRIBE =
+                DescribeRequest.newBuilder()
+                        .setObject(ObjectRef.newBuilder().setKind("Namespace").setName("shop"))
+                        .build();
+
+        @Override
+        public long correlation() {
+            return 1;
+        }
+
+        @Override
+        public <M extends MessageLite> M header(Parser<M> parser) {
+            try {
+                return parser.parseFrom(
+                        method == Method.DESCRIBE ? DESCRIBE.toByteArray() : new byte[0]);
+            } catch (InvalidProtocolBufferException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        @Override
+        public Payload payload() {
+            throw new IllegalStateException("the handler has run");
+        }
+
+        @Override
+        public void release() {
+            released.complete(true);
+        }
     }
 }

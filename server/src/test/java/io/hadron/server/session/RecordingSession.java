@@ -5,14 +5,11 @@ import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
 
-/** A connection that records pushes and failures. */
+/** A connection that records its first failure. */
 public final class RecordingSession implements Session {
-    public final Map<Long, Failure> failures = new ConcurrentHashMap<>();
-    public final List<MessageLite> pushes = new CopyOnWriteArrayList<>();
+    public final CompletableFuture<Failure> failed = new CompletableFuture<>();
 
     @Override
     public long id() {
@@ -42,13 +39,12 @@ public final class RecordingSession implements Session {
 
     @Override
     public void fail(Method method, long correlation, Failure failure) {
-        failures.put(correlation, failure);
+        failed.complete(failure);
     }
 
     @Override
     public void push(long channel, MessageLite header, List<Payload> payload) {
         payload.forEach(Payload::release);
-        pushes.add(header);
     }
 
     @Override

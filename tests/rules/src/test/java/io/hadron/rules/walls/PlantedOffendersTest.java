@@ -15,6 +15,7 @@ import io.hadron.core.consumer.planted.PeerRing;
 import io.hadron.core.partition.planted.PartitionPeer;
 import io.hadron.core.planted.Clocks;
 import io.hadron.core.planted.Sockets;
+import io.hadron.server.api.planted.FramingHandler;
 import io.hadron.storage.NosyPort;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,9 @@ class PlantedOffendersTest {
     }
 
     @Test
-    void driversKnowNoFrames() {
+    void driversAndOperationsKnowNoFrames() {
+        assertThat(violations("frames stay in the native protocol", FramingHandler.class))
+                .anyMatch(line -> line.contains("server.session.Request"));
         assertThat(violations("frames stay in the native protocol", FramingDriver.class))
                 .anyMatch(line -> line.contains("proto.frame.Method"));
     }

@@ -216,7 +216,8 @@ final class Walls {
     static ArchRule framesStayInTheirProtocol() {
         return noClasses()
                 .that()
-                .resideInAnyPackage("io.hadron.control..", "io.hadron.server.topic..")
+                .resideInAnyPackage(
+                        "io.hadron.control..", "io.hadron.server.api..", "io.hadron.server.topic..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.hadron.proto.frame..", "io.hadron.server.session..")

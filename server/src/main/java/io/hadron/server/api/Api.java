@@ -1,0 +1,92 @@
+package io.hadron.server.api;
+
+import io.hadron.control.node.CommandSender;
+import io.hadron.control.node.Partitions;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.TrafficObserver;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.NodeId;
+import io.hadron.raft.ClusterController;
+import io.hadron.server.api.access.Policy;
+import io.hadron.server.cluster.ClusterSight;
+import io.hadron.server.cluster.Membership;
+import io.hadron.server.config.ServerConfig;
+import io.hadron.server.topic.TopicRouter;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of one node. Each protocol {@linkplain #connect connects} its clients here.
+ * Thread-safe.
+ */
+public final class Api {
+    /** The most blocking operations that run at a time. */
+    static final int MAX_WAITING = 256;
+
+    final Handlers handlers;
+    final Semaphore waiting = new Semaphore(MAX_WAITING);
+    private final Set<ApiConnection> connections = ConcurrentHashMap.newKeySet();
+    private volatile Policy policy = Policy.OPEN;
+
+    /**
+     * The node as its requests see it.
+     *
+     * @param version of the software
+     * @param sender of commands to the cluster controller
+     * @param controller null until the cluster controller has started
+     * @param membership for nodes that want to join
+     * @param cluster the state of the other nodes as far as this node knows it
+     */
+    public record Node(
+            NodeId self,
+            String version,
+            CommandSender sender,
+            Supplier<@Nullable ClusterController> controller,
+            Membership membership,
+            ClusterSight cluster,
+            TopicRouter topics) {}
+
+    public Api(
+            ServerConfig config,
+            Node node,
+            Supplier<MetadataView> metadata,
+            Partitions partitions,
+            ServingWatch watch,
+            TrafficObserver traffic) {
+        handlers = new Handlers(config, node, metadata, partitions, watch, traffic);
+        watch.onChange(handlers.watches::changed);
+        node.cluster().whenAlone(handlers.watches::sendAway);
+    }
+
+    /** Returns the rows of both tables. */
+    public static List<Operation<?>> operations() {
+        return Stream.concat(DataOperations.TABLE.rows(), AdminOperations.TABLE.rows()).toList();
+    }
+
+    /** Admits a client. The protocol must close the connection when the client is gone. */
+    public ApiConnection connect(Caller caller) {
+        ApiConnection connection = new ApiConnection(this, caller);
+        connections.add(connection);
+        connection.checkAgain(); // a new policy may have missed the connection
+        return connection;
+    }
+
+    /** Replaces the policy, and ends the open channels that the new one refuses. */
+    public void enforce(Policy next) {
+        policy = next;
+        connections.forEach(ApiConnection::checkAgain);
+    }
+
+    Policy policy() {
+        return policy;
+    }
+
+    void closed(ApiConnection connection) {
+        connections.remove(connection);
+    }
+}

@@ -1,0 +1,185 @@
+package io.hadron.server.api;
+
+import com.google.protobuf.MessageLite;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Outcome;
+import io.hadron.server.api.Operation.Mode;
+import io.hadron.server.api.Operation.Steps;
+import io.hadron.server.api.Operation.Streaming;
+import io.hadron.server.api.Operation.Unary;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the operations of one caller, each after the check of its needs. Failures go to the reply or
+ * the feed. Thread-safe; no method waits for an operation, so event loops may call them.
+ */
+public final class ApiConnection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ApiConnection.class);
+
+    private final Api api;
+    private final Caller caller;
+    private final Channels channels = new Channels();
+    private volatile Guard guard;
+    private boolean closed;
+
+    ApiConnection(Api api, Caller caller) {
+        this.api = api;
+        this.caller = caller;
+        this.guard = newGuard();
+    }
+
+    private Guard newGuard() {
+        return new Guard(caller, api.policy(), api.handlers.metadata, channels::needsOf);
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Starts an operation. Takes over the input. */
+    public <Q extends MessageLite, A extends MessageLite> void call(
+            Unary<Q, A> operation, Input<Q> input, Reply<A> reply) {
+        if (operation.mode != Mode.BLOCKING) {
+            run(operation, input, reply);
+        } else if (api.waiting.tryAcquire()) {
+            api.handlers.virtualThreads.execute(() -> {
+                try {
+                    run(operation, input, reply);
+                } finally {
+                    api.waiting.release();
+                }
+            });
+        } else {
+            input.release();
+            reply.fail(
+                    Failures.of(
+                            ErrorCode.OVERLOADED,
+                            Api.MAX_WAITING + " requests of this kind are under way"));
+        }
+    }
+
+    private <Q extends MessageLite, A extends MessageLite> void run(
+            Unary<Q, A> operation, Input<Q> input, Reply<A> reply) {
+        boolean takenOver = false;
+        try {
+            checkAndHandle(operation.steps, input, reply);
+            takenOver = operation.mode == Mode.TAKING_OVER;
+        } catch (RequestFailure e) {
+            reply.fail(e.failure());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            // The request may have changed something already.
+            reply.fail(
+                    Failures.builder(ErrorCode.SHUTTING_DOWN, "the node is stopping")
+                            .setOutcome(Outcome.UNKNOWN)
+                            .build());
+        } catch (RuntimeException e) {
+            reply.fail(defect(operation, e));
+        } finally {
+            if (!takenOver) {
+                input.release();
+            }
+        }
+    }
+
+    private <Q, R, A> void checkAndHandle(Steps<Q, R, A> steps, Input<Q> input, Reply<A> reply)
+            throws RequestFailure, InterruptedException {
+        R request = steps.reading().of(input.message());
+        require(steps.needs().apply(request));
+        steps.handler()
+                .handle(api.handlers, new Call<>(caller, guard, channels, request, input, reply));
+    }
+
+    /**
+     * Opens a channel. Takes over the input.
+     *
+     * @param channel an id that is free on this connection; later requests name the channel by it
+     */
+    public synchronized <Q extends MessageLite, A extends MessageLite, P extends MessageLite>
+            void open(Streaming<Q, A, P> operation, long channel, Input<Q> input, Feed<A, P> feed) {
+        try {
+            if (closed) {
+                throw new RequestFailure(ErrorCode.CONNECTION_LOST, "the connection is closed");
+            }
+            Q request = input.message();
+            Needs needs = operation.needs.apply(request);
+            require(needs);
+            operation.handler.open(
+                    api.handlers, request, new ClientChannel<>(channels, channel, needs, feed));
+        } catch (RequestFailure e) {
+            feed.end(e.failure());
+        } catch (RuntimeException e) {
+            feed.end(defect(operation, e));
+        } finally {
+            input.release();
+        }
+    }
+
+    private void require(Needs needs) throws RequestFailure {
+        Failure refusal = guard.refusal(needs);
+        if (refusal != null) {
+            throw new RequestFailure(refusal);
+        }
+    }
+
+    private Failure defect(Operation<?> operation, RuntimeException e) {
+        LOG.error("request {} of {} met a defect", operation.name(), caller.address(), e);
+        return Failures.of(ErrorCode.INTERNAL, operation.name() + ": " + e);
+    }
+
+    /**
+     * Judges a batch above the usual limit, before the protocol allocates memory for it. Returns
+     * the refusal, or null.
+     */
+    public @Nullable Failure judgeLarge(long controlGroup, int batchBytes) {
+        Failure refusal = guard.refusal(Needs.partition(Right.PUBLISH, controlGroup));
+        return refusal != null
+                ? refusal
+                : api.handlers.produce.judgeLarge(controlGroup, batchBytes);
+    }
+
+    /** Changes the credit of a channel, if it is open. */
+    public void grant(long channel, Credit credit) {
+        Channels.Source source = channels.get(channel);
+        if (source != null) {
+            source.grant(credit);
+        }
+    }
+
+    /** Closes a channel for its client. The action runs after the last push. */
+    public void closeChannel(long channel, Runnable then) {
+        Channels.Source source = channels.remove(channel);
+        if (source == null) {
+            then.run();
+        } else {
+            source.close(false, then);
+        }
+    }
+
+    /**
+     * Adopts the current policy. The lock keeps a channel from opening under the old one meanwhile.
+     */
+    synchronized void checkAgain() {
+        guard = newGuard();
+        channels.endRefused(guard);
+    }
+
+    /** Closes all channels, because the client is gone. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        api.closed(this);
+        channels.closeAll();
+    }
+}

@@ -1,0 +1,150 @@
+package io.hadron.server.api;
+
+import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.consumer.PartitionBacklog;
+import io.hadron.control.node.Partitions;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.Backlog;
+import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.Plan;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeInfo;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.proto.wire.BacklogRequest;
+import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.proto.wire.ObjectBacklog;
+import io.hadron.server.cluster.ClusterSight;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Collects the unfinished work that a plan concerns from the leaders. On virtual threads. */
+record Backlogs(
+        NodeId self, Supplier<MetadataView> metadata, Partitions partitions, ClusterSight cluster) {
+    private static final Logger LOG = LoggerFactory.getLogger(Backlogs.class);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Answers for the partitions that this node leads. */
+    BacklogResponse local(BacklogRequest request) throws RequestFailure, InterruptedException {
+        List<CompletableFuture<List<ObjectBacklog>>> questions = new ArrayList<>();
+        for (long stream :
+                request.getStreamsList().stream().filter(id -> id > 0).distinct().toList()) {
+            for (ControlGroup group :
+                    metadata.get().controlGroupsOf(ControlGroupKind.SPC, new ObjectId(stream))) {
+                ConsumerController consumers = partitions.consumersOf(group.id().value());
+                if (consumers != null && group.leader().equals(self)) {
+                    questions.add(
+                            ShardCalls.ask(
+                                    consumers.partition().shard(),
+                                    reply -> reply.answer(PartitionBacklog.of(consumers))));
+                }
+            }
+        }
+        BacklogResponse.Builder response = BacklogResponse.newBuilder();
+        ShardCalls.await(questions).forEach(response::addAllObjects);
+        return response.build();
+    }
+
+    Consequences consequences(MetadataView view, Plan plan) throws InterruptedException {
+        // A first pass finds the streams of interest, so that each node is asked once.
+        Set<ObjectId> streams = new TreeSet<>();
+        Consequences blind =
+                new Consequences(
+                        view,
+                        plan,
+                        object -> {
+                            streams.add(streamOf(object));
+                            return sum(List.of(), 1);
+                        });
+        if (streams.isEmpty()) {
+            return blind;
+        }
+        Map<Long, List<ObjectBacklog>> parts = ask(view, streams);
+        return new Consequences(
+                view,
+                plan,
+                object ->
+                        sum(
+                                parts.getOrDefault(object.id().value(), List.of()),
+                                view.controlGroupsOf(ControlGroupKind.SPC, streamOf(object))
+                                        .size()));
+    }
+
+    private static ObjectId streamOf(SchemaObject object) {
+        return switch (object) {
+            case SchemaObject.GroupInfo group -> group.streamId();
+            case SchemaObject.PipelineInfo pipeline -> pipeline.streamId();
+            case SchemaObject.StreamInfo _, SchemaObject.NamespaceInfo _ -> object.id();
+        };
+    }
+
+    private Map<Long, List<ObjectBacklog>> ask(MetadataView view, Set<ObjectId> streams)
+            throws InterruptedException {
+        BacklogRequest request =
+                BacklogRequest.newBuilder()
+                        .addAllStreams(streams.stream().map(ObjectId::value).toList())
+                        .build();
+        List<FutureTask<BacklogResponse>> calls = new ArrayList<>();
+        for (NodeInfo node : view.nodes()) {
+            if (node.id().equals(self)) {
+                calls.add(start(() -> local(request)));
+            } else if (node.isUp()) {
+                calls.add(start(() -> cluster.backlog(node, request)));
+            }
+        }
+        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        Map<Long, List<ObjectBacklog>> parts = new TreeMap<>();
+        for (FutureTask<BacklogResponse> call : calls) {
+            try {
+                call.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                        .getObjectsList()
+                        .forEach(part ->
+                                parts.computeIfAbsent(part.getObject(), _ -> new ArrayList<>())
+                                        .add(part));
+            } catch (ExecutionException | TimeoutException e) {
+                call.cancel(true);
+                LOG.debug("a node has not told its backlog; the plan warns of that", e);
+            }
+        }
+        return parts;
+    }
+
+    private static FutureTask<BacklogResponse> start(Callable<BacklogResponse> call) {
+        FutureTask<BacklogResponse> task = new FutureTask<>(call);
+        Thread.ofVirtual().name("backlog").start(task);
+        return task;
+    }
+
+    private static Backlog sum(List<ObjectBacklog> parts, int partitions) {
+        Map<String, Long> outputs = new TreeMap<>();
+        Map<String, Long> stages = new TreeMap<>();
+        for (ObjectBacklog part : parts) {
+            part.getOutputsMap().forEach((name, count) -> outputs.merge(name, count, Long::sum));
+            part.getStagesMap().forEach((name, count) -> stages.merge(name, count, Long::sum));
+        }
+        return new Backlog(
+                parts.stream().flatMap(part -> part.getPartitionsList().stream()).distinct().count()
+                        >= partitions,
+                parts.stream().anyMatch(ObjectBacklog::getPaused),
+                parts.stream().mapToLong(ObjectBacklog::getUnfinished).sum(),
+                parts.stream().mapToLong(ObjectBacklog::getDelayed).sum(),
+                parts.stream().mapToLong(ObjectBacklog::getLocked).sum(),
+                outputs,
+                stages);
+    }
+}

@@ -1,0 +1,246 @@
+package io.hadron.server.api;
+
+import io.hadron.proto.wire.AllocateProducerRequest;
+import io.hadron.proto.wire.AllocateProducerResponse;
+import io.hadron.proto.wire.Delivery;
+import io.hadron.proto.wire.FetchRequest;
+import io.hadron.proto.wire.FetchResponse;
+import io.hadron.proto.wire.MetadataRequest;
+import io.hadron.proto.wire.MetadataResponse;
+import io.hadron.proto.wire.OffsetRequest;
+import io.hadron.proto.wire.OffsetResponse;
+import io.hadron.proto.wire.ProduceRequest;
+import io.hadron.proto.wire.ProduceResponse;
+import io.hadron.proto.wire.ReadOpenRequest;
+import io.hadron.proto.wire.ReadOpened;
+import io.hadron.proto.wire.ReadPush;
+import io.hadron.proto.wire.SettleRequest;
+import io.hadron.proto.wire.SettleResponse;
+import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.proto.wire.StageOpened;
+import io.hadron.proto.wire.SubscribeRequest;
+import io.hadron.proto.wire.Subscribed;
+import io.hadron.proto.wire.TaskPush;
+import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.proto.wire.TaskReportResponse;
+import io.hadron.proto.wire.TopicAskRequest;
+import io.hadron.proto.wire.TopicDone;
+import io.hadron.proto.wire.TopicOpenRequest;
+import io.hadron.proto.wire.TopicPublishRequest;
+import io.hadron.proto.wire.TopicPush;
+import io.hadron.proto.wire.TopicReplyRequest;
+import io.hadron.proto.wire.TxEnded;
+import io.hadron.proto.wire.TxInfo;
+import io.hadron.proto.wire.TxLease;
+import io.hadron.proto.wire.TxLeaseRequest;
+import io.hadron.proto.wire.TxOpenRequest;
+import io.hadron.proto.wire.TxPrepareRequest;
+import io.hadron.proto.wire.TxPrepareResponse;
+import io.hadron.proto.wire.TxQuestion;
+import io.hadron.proto.wire.TxRequest;
+import io.hadron.proto.wire.TxResponse;
+import io.hadron.proto.wire.WatchRequest;
+import io.hadron.server.api.Operation.Streaming;
+import io.hadron.server.api.Operation.Unary;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import io.hadron.server.api.access.Target;
+
+/**
+ * The operations of applications. A row has a name, a parser, the needs of a request, and a
+ * handler.
+ */
+public final class DataOperations {
+    static final Table TABLE = new Table();
+
+    // ------------------------------------------------------------------ streams
+
+    public static final Unary<MetadataRequest, MetadataResponse> METADATA =
+            TABLE.blocking(
+                    "METADATA",
+                    MetadataRequest.parser(),
+                    DataOperations::viewing,
+                    (node, call) -> node.cluster.sureMetadata(call.request(), call.guard()::shows));
+
+    public static final Streaming<WatchRequest, MetadataResponse, MetadataResponse> WATCH_METADATA =
+            TABLE.streaming(
+                    "WATCH_METADATA",
+                    WatchRequest.parser(),
+                    request -> Needs.stream(Right.VIEW, request.getStream()),
+                    (node, request, channel) -> node.watches.watch(request, channel));
+
+    public static final Unary<AllocateProducerRequest, AllocateProducerResponse> ALLOCATE_PRODUCER =
+            TABLE.blocking(
+                    "ALLOCATE_PRODUCER",
+                    Table.unread(AllocateProducerRequest.getDefaultInstance()),
+                    _ -> Needs.EVERY_CALLER,
+                    (node, _) -> node.newProducer());
+
+    /** The payload is one record batch. The partition writes its offset and term into it. */
+    public static final Unary<ProduceRequest, ProduceResponse> PRODUCE =
+            TABLE.takingOver(
+                    "PRODUCE",
+                    ProduceRequest.parser(),
+                    request -> Needs.partition(Right.PUBLISH, request.getGroup()),
+                    (node, call) -> node.produce.produce(call));
+
+    public static final Unary<OffsetRequest, OffsetResponse> OFFSET =
+            TABLE.atOnce(
+                    "OFFSET",
+                    OffsetRequest.parser(),
+                    request -> Needs.partition(Right.VIEW, request.getGroup()),
+                    (node, call) -> node.read.offset(call.request(), call.reply()));
+
+    public static final Unary<FetchRequest, FetchResponse> FETCH =
+            TABLE.atOnce(
+                    "FETCH",
+                    FetchRequest.parser(),
+                    request -> Needs.partition(Right.CONSUME, request.getGroup()),
+                    (node, call) -> node.read.fetch(call.request(), call.reply()));
+
+    public static final Streaming<ReadOpenRequest, ReadOpened, ReadPush> READ_OPEN =
+            TABLE.streaming(
+                    "READ_OPEN",
+                    ReadOpenRequest.parser(),
+                    request -> Needs.partition(Right.CONSUME, request.getGroup()),
+                    (node, request, channel) -> node.read.readOpen(request, channel));
+
+    // ------------------------------------------------------------------ consumer groups
+
+    public static final Streaming<SubscribeRequest, Subscribed, Delivery> SUBSCRIBE =
+            TABLE.streaming(
+                    "SUBSCRIBE",
+                    SubscribeRequest.parser(),
+                    DataOperations::consuming,
+                    (node, request, channel) -> node.consume.subscribe(request, channel));
+
+    /** Works only on the caller's own channel, which ends when the caller loses its rights. */
+    public static final Unary<SettleRequest, SettleResponse> SETTLE =
+            TABLE.atOnce(
+                    "SETTLE",
+                    SettleParser.INSTANCE,
+                    _ -> Needs.EVERY_CALLER,
+                    (node, call) -> node.consume.settle(call));
+
+    // ------------------------------------------------------------------ transactions
+
+    public static final Unary<TxPrepareRequest, TxPrepareResponse> TX_PREPARE =
+            TABLE.blocking(
+                    "TX_PREPARE",
+                    Table.unread(TxPrepareRequest.getDefaultInstance()),
+                    _ -> Needs.EVERY_CALLER,
+                    (node, _) -> node.transactions.prepare());
+
+    public static final Streaming<TxOpenRequest, TxLease, TxEnded> TX_OPEN =
+            TABLE.streaming(
+                    "TX_OPEN",
+                    TxOpenRequest.parser(),
+                    request -> Needs.partition(Right.VIEW, request.getGroup()),
+                    (node, request, channel) -> node.transact.open(request, channel));
+
+    public static final Unary<TxLeaseRequest, TxLease> TX_LEASE =
+            TABLE.atOnce(
+                    "TX_LEASE",
+                    TxLeaseRequest.parser(),
+                    _ -> Needs.EVERY_CALLER,
+                    (node, call) -> node.transact.lease(call));
+
+    public static final Unary<TxRequest, TxResponse> TX =
+            TABLE.takingOver(
+                    "TX",
+                    TxRequest.parser(),
+                    Needs.OfStatements::new,
+                    (node, call) -> node.transact.statements(call));
+
+    public static final Unary<TxQuestion, TxInfo> TX_STATUS =
+            TABLE.blocking(
+                    "TX_STATUS",
+                    TxQuestion.parser(),
+                    DataOperations::ending,
+                    (node, call) -> node.transactions.status(call.request()));
+
+    // ------------------------------------------------------------------ stages
+
+    public static final Streaming<StageOpenRequest, StageOpened, TaskPush> STAGE_OPEN =
+            TABLE.streaming(
+                    "STAGE_OPEN",
+                    StageOpenRequest.parser(),
+                    DataOperations::working,
+                    (node, request, channel) -> node.pipelines.open(request, channel));
+
+    /** Checks the stage again, since a new revision may have other outputs. */
+    public static final Unary<TaskReportRequest, TaskReportResponse> STAGE_REPORT =
+            TABLE.atOnce(
+                    "STAGE_REPORT",
+                    TaskReportRequest.parser(),
+                    request -> new Needs.OfChannel(request.getChannel()),
+                    (node, call) -> node.pipelines.report(call));
+
+    // ------------------------------------------------------------------ topics
+
+    public static final Unary<TopicPublishRequest, TopicDone> TOPIC_PUBLISH =
+            TABLE.atOnce(
+                    "TOPIC_PUBLISH",
+                    TopicPublishRequest.parser(),
+                    DataOperations::sending,
+                    (node, call) -> node.topics.publish(call));
+
+    public static final Streaming<TopicOpenRequest, TopicDone, TopicPush> TOPIC_OPEN =
+            TABLE.streaming(
+                    "TOPIC_OPEN",
+                    TopicOpenRequest.parser(),
+                    DataOperations::listening,
+                    (node, request, channel) -> node.topics.open(request, channel));
+
+    public static final Unary<TopicAskRequest, TopicDone> TOPIC_ASK =
+            TABLE.atOnce(
+                    "TOPIC_ASK",
+                    TopicAskRequest.parser(),
+                    request -> Needs.topic(Right.TOPICS_SEND, request.getTopic()),
+                    (node, call) -> node.topics.ask(call));
+
+    /** The router takes a reply only from the caller that got the question. */
+    public static final Unary<TopicReplyRequest, TopicDone> TOPIC_REPLY =
+            TABLE.atOnce(
+                    "TOPIC_REPLY",
+                    TopicReplyRequest.parser(),
+                    _ -> Needs.EVERY_CALLER,
+                    (node, call) -> node.topics.reply(call));
+
+    private DataOperations() {}
+
+    private static Needs viewing(MetadataRequest request) {
+        return request.getStreamsCount() == 0
+                ? Needs.FILTERED_LIST
+                : Needs.each(request.getStreamsList(), name -> Needs.stream(Right.VIEW, name));
+    }
+
+    private static Needs consuming(SubscribeRequest request) {
+        long at = request.getGroup();
+        return Needs.partition(Right.CONSUME, at)
+                .and(new Needs.OnGroupAt(Right.GROUPS, at, request.getConsumerGroup()));
+    }
+
+    /** Asking for the outcome rolls an open transaction back. */
+    private static Needs ending(TxQuestion question) {
+        Needs own = new Needs.On(Right.EVERY_CALLER, new Target.Transaction(question.getId()));
+        return Needs.partition(Right.VIEW, question.getGroup())
+                .and(own.or(Needs.cluster(Right.CLUSTER_OPERATE)));
+    }
+
+    private static Needs working(StageOpenRequest request) {
+        return Needs.partition(Right.VIEW, request.getAt().getGroup())
+                .and(new Needs.OnStage(request.getAt().getPipeline(), request.getStage()));
+    }
+
+    private static Needs sending(TopicPublishRequest request) {
+        return request.getTopicsCount() == 0
+                ? Needs.EVERY_CALLER
+                : new Needs.OnTopics(request.getTopicsList());
+    }
+
+    private static Needs listening(TopicOpenRequest request) {
+        boolean takes = request.getResponds() || !request.getQueue().isEmpty();
+        return Needs.topic(takes ? Right.TOPICS : Right.TOPICS_LISTEN, request.getPattern());
+    }
+}

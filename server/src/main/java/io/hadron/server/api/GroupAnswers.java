@@ -1,0 +1,313 @@
+package io.hadron.server.api;
+
+import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.consumer.DelayedMessages;
+import io.hadron.control.consumer.Explanations;
+import io.hadron.control.consumer.GroupOperations;
+import io.hadron.control.consumer.GroupSeek;
+import io.hadron.control.consumer.TrimWarnings;
+import io.hadron.control.node.Partitions;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.consumer.ConsumerInput;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.partition.Intent;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.DelayedRequest;
+import io.hadron.proto.wire.DelayedResponse;
+import io.hadron.proto.wire.ExplainRequest;
+import io.hadron.proto.wire.ExplainResponse;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.GroupListRequest;
+import io.hadron.proto.wire.GroupListResponse;
+import io.hadron.proto.wire.GroupPartition;
+import io.hadron.proto.wire.GroupRequest;
+import io.hadron.proto.wire.GroupSeekRequest;
+import io.hadron.proto.wire.SeekReport;
+import io.hadron.proto.wire.Start;
+import io.hadron.proto.wire.TrimRequest;
+import io.hadron.proto.wire.TrimResponse;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.cluster.ClusterSight;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Answers requests on consumer groups, and requests to trim a partition. */
+final class GroupAnswers {
+    private final NodeId self;
+    private final Supplier<MetadataView> metadata;
+    private final FreshMetadata fresh;
+    private final Partitions partitions;
+    private final GroupRound.Rounds rounds;
+    private final Backlogs backlogs;
+
+    GroupAnswers(
+            NodeId self,
+            Supplier<MetadataView> metadata,
+            FreshMetadata fresh,
+            Partitions partitions,
+            ClusterSight cluster) {
+        this.self = self;
+        this.fresh = fresh;
+        this.metadata = metadata;
+        this.partitions = partitions;
+        this.rounds = new GroupRound.Rounds(self, metadata, partitions);
+        this.backlogs = new Backlogs(self, metadata, partitions, cluster);
+    }
+
+    Backlogs backlogs() {
+        return backlogs;
+    }
+
+    GroupListResponse list(GroupListRequest request, Guard guard)
+            throws RequestFailure, InterruptedException {
+        GroupListResponse.Builder response = GroupListResponse.newBuilder();
+        for (GroupInfo group : metadata.get().groups()) {
+            String namespace = group.name().namespace().value();
+            if ((request.getNamespace().isEmpty() || request.getNamespace().equals(namespace))
+                    && guard.shows(group)) {
+                response.addGroups(info(group));
+            }
+        }
+        return response.build();
+    }
+
+    GroupListResponse describe(GroupRequest request) throws RequestFailure, InterruptedException {
+        return one(find(request.getNamespace(), request.getName()));
+    }
+
+    GroupListResponse pause(GroupRequest request) throws RequestFailure, InterruptedException {
+        GroupInfo group = find(request.getNamespace(), request.getName());
+        return change(group, -1, step(new ConsumerInput.Pause(group.id())));
+    }
+
+    GroupListResponse resume(GroupRequest request) throws RequestFailure, InterruptedException {
+        GroupInfo group = find(request.getNamespace(), request.getName());
+        return change(group, -1, step(new ConsumerInput.Resume(group.id())));
+    }
+
+    GroupListResponse seek(GroupSeekRequest request) throws RequestFailure, InterruptedException {
+        GroupInfo group = find(request.getNamespace(), request.getName());
+        Start start = request.getStart();
+        Queue<SeekReport> reports = new ConcurrentLinkedQueue<>();
+        GroupListResponse moved =
+                change(
+                        group,
+                        request.getPartition(),
+                        (consumers, reply) -> {
+                            GroupSeek seek =
+                                    new GroupSeek(
+                                            consumers,
+                                            group.id(),
+                                            !request.getDropDelayed(),
+                                            report -> {
+                                                reports.add(report);
+                                                reply.answer(true);
+                                            },
+                                            reply::fail);
+                            ReadRequests.resolve(consumers.partition(), start, seek::to);
+                        });
+        return moved.toBuilder().addAllSeeks(reports).build();
+    }
+
+    private static BiConsumer<ConsumerController, Reply<Boolean>> step(ConsumerInput input) {
+        return (consumers, reply) ->
+                GroupOperations.change(consumers, input, reply::answer, reply::fail);
+    }
+
+    ExplainResponse explain(ExplainRequest request) throws RequestFailure, InterruptedException {
+        Part part = part(request.getGroup(), request.getConsumerGroup());
+        return part.ask(reply ->
+                new Explanations(part.consumers(), part.group(), reply::fail)
+                        .explain(request.getOffset(), reply::answer));
+    }
+
+    DelayedResponse delayed(DelayedRequest request) throws RequestFailure, InterruptedException {
+        Part part = part(request.getGroup(), request.getConsumerGroup());
+        return part.ask(
+                reply -> part.delayed(reply).list(Math.max(0, request.getOffset()), reply::answer));
+    }
+
+    DelayedResponse cancel(DelayedRequest request) throws RequestFailure, InterruptedException {
+        Part part = part(request.getGroup(), request.getConsumerGroup());
+        return part.ask(reply ->
+                part.delayed(reply)
+                        .cancel(
+                                request.getOffset(),
+                                () -> reply.answer(DelayedResponse.getDefaultInstance())));
+    }
+
+    /** A group on one partition. */
+    private record Part(GroupInfo group, ConsumerController consumers) {
+        <T> T ask(Consumer<Reply<T>> question) throws RequestFailure, InterruptedException {
+            return ShardCalls.await(ShardCalls.ask(consumers.partition().shard(), question));
+        }
+
+        DelayedMessages delayed(Reply<?> reply) {
+            return new DelayedMessages(consumers, group.id(), reply::fail);
+        }
+    }
+
+    private Part part(long controlGroup, String name) throws RequestFailure, InterruptedException {
+        StreamController partition = partition(controlGroup);
+        GroupInfo group = find(partition.place().name().namespace().value(), name);
+        ConsumerController consumers = partitions.consumersOf(controlGroup);
+        if (!group.streamId().equals(partition.place().stream())) {
+            throw unknownGroup(group.name().toString());
+        }
+        if (consumers == null) {
+            throw new RequestFailure(
+                    ErrorCode.UNAVAILABLE, "the group is starting on " + partition.place());
+        }
+        return new Part(group, consumers);
+    }
+
+    TrimResponse trim(TrimRequest request) throws RequestFailure, InterruptedException {
+        StreamController partition = partition(request.getGroup());
+        PartitionLookup.requireWritable(partition.place());
+        if (request.getBefore() < -1) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_REQUEST,
+                    "cannot trim before offset "
+                            + request.getBefore()
+                            + "; only -1 stands for all records");
+        }
+        long before = request.getBefore() == -1 ? Long.MAX_VALUE : request.getBefore();
+        return ShardCalls.await(
+                ShardCalls.<TrimResponse>ask(
+                        partition.shard(),
+                        reply -> {
+                            if (partition.isServing()) {
+                                long earlier = partition.log().lowMark();
+                                partition.trim(
+                                        before,
+                                        mark ->
+                                                reply.answer(
+                                                        trimmed(partition, before, earlier, mark)));
+                            } else {
+                                reply.fail(partition.notServing());
+                            }
+                        }));
+    }
+
+    private TrimResponse trimmed(StreamController partition, long wanted, long earlier, long mark) {
+        TrimResponse.Builder response = TrimResponse.newBuilder().setLowMark(mark);
+        ConsumerController consumers = partitions.consumersOf(partition.log().group());
+        if (mark > earlier && consumers != null && consumers.isLeading()) {
+            response.addAllWarnings(TrimWarnings.of(consumers, mark, this::nameOf));
+        }
+        SortedMap<Long, Intent> open = partition.intents().open();
+        if (!open.isEmpty() && open.firstKey() < wanted) {
+            response.addWarnings(
+                    partition.place()
+                            + ": the records from offset "
+                            + mark
+                            + " on stay, because a transaction is open there; repeat this when it has ended (hadron tx list)");
+        }
+        return response.build();
+    }
+
+    private String nameOf(ObjectId id) {
+        GroupInfo group = metadata.get().group(id);
+        return group == null ? id.toString() : group.name().toString();
+    }
+
+    // ------------------------------------------------------------------ parts
+
+    private GroupListResponse one(GroupInfo group) throws RequestFailure, InterruptedException {
+        return GroupListResponse.newBuilder().addGroups(info(group)).build();
+    }
+
+    /** The group with its figures for every partition that this node leads. */
+    io.hadron.proto.wire.GroupInfo info(GroupInfo group)
+            throws RequestFailure, InterruptedException {
+        return info(group, Map.of());
+    }
+
+    /**
+     * Changes the group on all partitions that this node leads, or on one of them. The response
+     * reports a partition as unanswered if its change has failed but may be retried.
+     */
+    private GroupListResponse change(
+            GroupInfo group,
+            int onlyPartition,
+            BiConsumer<ConsumerController, Reply<Boolean>> action)
+            throws RequestFailure, InterruptedException {
+        GroupRound<Boolean> done = rounds.onEach(group, onlyPartition, action);
+        for (Failure failure : done.failures().values()) {
+            ErrorCode code = ErrorCode.of(failure.getCode());
+            if (code == null || !code.retryable()) {
+                throw new RequestFailure(failure);
+            }
+        }
+        return GroupListResponse.newBuilder().addGroups(info(group, done.failures())).build();
+    }
+
+    private io.hadron.proto.wire.GroupInfo info(GroupInfo group, Map<Integer, Failure> without)
+            throws RequestFailure, InterruptedException {
+        GroupRound<GroupPartition> figures =
+                rounds.onEach(
+                        group,
+                        -1,
+                        (consumers, reply) ->
+                                GroupOperations.figures(
+                                        consumers, group, reply::answer, reply::fail));
+        return GroupWire.info(
+                group, metadata.get().stream(group.streamId()), figures.without(without));
+    }
+
+    /** Finds a group. Asks the cluster controller before it reports a group as unknown. */
+    private GroupInfo find(String namespace, String name)
+            throws RequestFailure, InterruptedException {
+        QualifiedName qualified;
+        try {
+            qualified = QualifiedName.of(namespace.isEmpty() ? "default" : namespace, name);
+        } catch (IllegalArgumentException e) {
+            throw new RequestFailure(ErrorCode.INVALID_NAME, String.valueOf(e.getMessage()));
+        }
+        GroupInfo group = metadata.get().group(qualified);
+        if (group == null) {
+            group = fresh.fresh().group(qualified);
+        }
+        if (group == null) {
+            throw unknownGroup(qualified.toString());
+        }
+        return group;
+    }
+
+    private static RequestFailure unknownGroup(String name) {
+        return new RequestFailure(ErrorCode.UNKNOWN_GROUP, "there is no consumer group " + name);
+    }
+
+    private StreamController partition(long group) throws RequestFailure {
+        StreamController partition = partitions.partition(group);
+        if (partition == null) {
+            throw new RequestFailure(
+                    ErrorCode.UNKNOWN_PARTITION,
+                    "this node has no partition with control group " + group);
+        }
+        ControlGroup known = metadata.get().controlGroup(new ControlGroupId(group));
+        if (known != null && !known.leader().equals(self)) {
+            throw new RequestFailure(
+                    Failures.builder(
+                                    ErrorCode.NOT_LEADER,
+                                    partition.place() + " is led by node " + known.leader())
+                            .setLeader(known.leader().toString())
+                            .setKnownTerm(known.term())
+                            .build());
+        }
+        return partition;
+    }
+}

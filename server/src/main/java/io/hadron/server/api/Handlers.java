@@ -1,0 +1,97 @@
+package io.hadron.server.api;
+
+import io.hadron.control.node.Partitions;
+import io.hadron.control.session.TrafficObserver;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.proto.wire.AllocateProducerResponse;
+import io.hadron.proto.wire.AuditRequest;
+import io.hadron.proto.wire.AuditResponse;
+import io.hadron.proto.wire.NodeGroupsRequest;
+import io.hadron.proto.wire.NodeGroupsResponse;
+import io.hadron.server.config.ServerConfig;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+
+/** The parts of a node that carry out the operations. */
+final class Handlers {
+    final Executor virtualThreads =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
+    final Supplier<MetadataView> metadata;
+    private final FreshMetadata fresh;
+    final ProduceRequests produce;
+    final ReadRequests read;
+    final TransactionRequests transact;
+    final TransactionAnswers transactions;
+    final ConsumeRequests consume;
+    final PipelineRequests pipelines;
+    final TopicRequests topics;
+    final MetadataWatches watches;
+    final ClusterAnswers cluster;
+    final SchemaAnswers schema;
+    final GroupAnswers groups;
+    final ProducerIds producerIds;
+    final StatusAnswers status;
+    final NodeAnswers nodes;
+    final RebalanceAnswers rebalance;
+    final UpgradeAnswers upgrades;
+    final JoinAnswers joins;
+
+    Handlers(
+            ServerConfig config,
+            Api.Node node,
+            Supplier<MetadataView> metadata,
+            Partitions partitions,
+            ServingWatch watch,
+            TrafficObserver traffic) {
+        Commands commands = new Commands(node.sender());
+        this.metadata = metadata;
+        this.fresh = new FreshMetadata(node.controller());
+        PartitionLookup lookup = new PartitionLookup(partitions, metadata);
+        BatchChecks checks =
+                new BatchChecks(
+                        config.limits(),
+                        node.cluster()::latestTimeMs,
+                        () -> metadata.get().featureLevel());
+        this.produce = new ProduceRequests(lookup, checks, traffic);
+        this.transact = new TransactionRequests(lookup, checks);
+        this.transactions = new TransactionAnswers(lookup, fresh, commands, watch);
+        this.read = new ReadRequests(lookup);
+        this.consume = new ConsumeRequests(lookup, fresh, traffic, virtualThreads);
+        this.pipelines = new PipelineRequests(lookup, fresh, checks);
+        this.topics = new TopicRequests(node.topics(), checks, metadata);
+        this.cluster = new ClusterAnswers(metadata, fresh, config.limits().recordBytes());
+        this.watches = new MetadataWatches(cluster, virtualThreads);
+        this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions, node.cluster());
+        this.schema =
+                new SchemaAnswers(
+                        metadata,
+                        new RecordSizes(config.limits()),
+                        commands,
+                        watch,
+                        new PartitionAnswers(
+                                () -> metadata.get().without(node.cluster().missing()), partitions),
+                        groups);
+        this.producerIds = new ProducerIds(commands);
+        this.status = new StatusAnswers(node);
+        this.nodes = new NodeAnswers(node, commands, fresh, status);
+        this.rebalance = new RebalanceAnswers(commands, fresh, node.cluster());
+        this.upgrades = new UpgradeAnswers(commands, fresh);
+        this.joins = new JoinAnswers(metadata, commands, node.membership());
+    }
+
+    AllocateProducerResponse newProducer() throws RequestFailure, InterruptedException {
+        return AllocateProducerResponse.newBuilder().setProducerId(producerIds.next()).build();
+    }
+
+    /** Only survivors need the newest metadata; the rest is answered without other nodes, too. */
+    NodeGroupsResponse nodeGroups(NodeGroupsRequest request)
+            throws RequestFailure, InterruptedException {
+        boolean survivor = request.getRole().equals("survivor");
+        return status.groups(survivor ? fresh.fresh() : metadata.get(), request);
+    }
+
+    AuditResponse audit(AuditRequest request) throws RequestFailure, InterruptedException {
+        return AuditAnswer.of(fresh.fresh().audit(), request.getLimit());
+    }
+}

@@ -1,0 +1,66 @@
+package io.hadron.server.api;
+
+import io.hadron.control.stream.PartitionPlace;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.RecordTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks for batches whose records retention would delete at once. Refuses timestamps that can only
+ * be mistakes. Accepts the others, with an occasional warning in the log. Current clients do this
+ * check themselves; it is here for older ones. Any thread.
+ */
+final class OldRecords {
+    private static final Logger LOG = LoggerFactory.getLogger(OldRecords.class);
+
+    /** Younger records pass without a check: the retention of a stream is at least a second. */
+    private static final long YOUNG_MS = 1_000;
+
+    private static final long GAP_MS = 60_000;
+
+    private final Supplier<MetadataView> metadata;
+    private final AtomicLong lastLogged = new AtomicLong();
+
+    OldRecords(Supplier<MetadataView> metadata) {
+        this.metadata = metadata;
+    }
+
+    /**
+     * Checks the newest timestamp of a batch.
+     *
+     * @param current whether the client knows the error code INVALID_TIMESTAMP
+     */
+    void check(PartitionPlace place, long newestMs, boolean current) throws RequestFailure {
+        long now = System.currentTimeMillis();
+        if (now - newestMs <= YOUNG_MS) {
+            return;
+        }
+        SchemaObject.StreamInfo stream = metadata.get().stream(place.name());
+        Duration kept = stream == null ? null : stream.spec().retention().time();
+        if (kept == null || now - newestMs <= kept.toMillis()) {
+            return;
+        }
+        String problem = RecordTime.problemOf(newestMs);
+        if (problem != null) {
+            throw new RequestFailure(
+                    current ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_BATCH,
+                    place + ": " + problem + ". The stream would delete the record at once");
+        }
+        long before = lastLogged.get();
+        if (Math.abs(now - before) > GAP_MS && lastLogged.compareAndSet(before, now)) {
+            LOG.warn(
+                    "{} receives records of {}, but keeps records only for {}: they are deleted"
+                            + " soon",
+                    place,
+                    Instant.ofEpochMilli(newestMs),
+                    kept);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.hadron.server.api;
+
+import io.hadron.control.node.KnownLeaders;
+import io.hadron.control.node.Partitions;
+import io.hadron.control.session.LeaderHints;
+import io.hadron.control.stream.PartitionPlace;
+import io.hadron.control.stream.StreamController;
+import io.hadron.control.transaction.TransactionController;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.proto.ErrorCode;
+import java.util.function.Supplier;
+
+/** Finds the partitions of requests on this node. Any thread. */
+record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
+    /**
+     * Finds the partition of a control group.
+     *
+     * @throws RequestFailure if this node has no replica of it; names the leader if it is known
+     */
+    StreamController partition(long group) throws RequestFailure {
+        StreamController partition = partitions.partition(group);
+        if (partition == null) {
+            String message = "this node has no partition with control group " + group;
+            LeaderHints leaders = new KnownLeaders(metadata);
+            throw leaders.leaderOf(group) == null
+                    ? new RequestFailure(ErrorCode.UNKNOWN_PARTITION, message)
+                    : new RequestFailure(leaders.notLeader(group, message));
+        }
+        return partition;
+    }
+
+    TransactionController transactions(long group) throws RequestFailure {
+        TransactionController controller = partitions.transactions(group);
+        if (controller == null) {
+            PartitionPlace place = partition(group).place();
+            throw new RequestFailure(
+                    place.holdsDecisions() ? ErrorCode.UNAVAILABLE : ErrorCode.INVALID_REQUEST,
+                    place + " has no transaction controller on this node");
+        }
+        return controller;
+    }
+
+    /** A partition on any node. */
+    record Known(PartitionPlace place, StreamSpec spec) {
+        int maxRecordBytes() {
+            return (int) spec.maxRecordSize().bytes();
+        }
+    }
+
+    Known known(long group) throws RequestFailure {
+        MetadataView view = metadata.get();
+        ControlGroup known = group < 1 ? null : view.controlGroup(new ControlGroupId(group));
+        SchemaObject.StreamInfo stream = known == null ? null : view.stream(known.stream());
+        if (known == null || stream == null) {
+            throw new RequestFailure(
+                    ErrorCode.UNKNOWN_PARTITION,
+                    "there is no partition with control group " + group);
+        }
+        return new Known(
+                new PartitionPlace(stream.id(), stream.name(), known.partition()), stream.spec());
+    }
+
+    static void requireWritable(PartitionPlace place) throws RequestFailure {
+        if (place.holdsDecisions()) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_NAME, place.name() + " belongs to the broker");
+        }
+    }
+}

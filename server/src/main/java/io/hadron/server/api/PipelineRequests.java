@@ -1,0 +1,241 @@
+package io.hadron.server.api;
+
+import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.pipeline.PipelineOperations;
+import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.pipeline.ReportedOutput;
+import io.hadron.control.pipeline.WorkerChannel;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Reply;
+import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.PipelineLimits;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.InstancesRequest;
+import io.hadron.proto.wire.InstancesResponse;
+import io.hadron.proto.wire.PipelineAt;
+import io.hadron.proto.wire.PipelineFigures;
+import io.hadron.proto.wire.PipelineFindRequest;
+import io.hadron.proto.wire.PipelineFindResponse;
+import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.PipelineOrderRequest;
+import io.hadron.proto.wire.PipelineOrderResponse;
+import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.proto.wire.StageOpened;
+import io.hadron.proto.wire.TaskPush;
+import io.hadron.proto.wire.TaskReport;
+import io.hadron.proto.wire.TaskReportRequest;
+import io.hadron.proto.wire.TaskReportResponse;
+import io.hadron.server.api.access.Guard;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the requests of stage workers and of operators to the pipelines of a partition. */
+final class PipelineRequests {
+    private static final int MAX_NAME = 100;
+    private static final int MAX_WINDOW = 4_096;
+
+    private final PartitionLookup lookup;
+    private final FreshMetadata fresh;
+    private final BatchChecks checks;
+
+    PipelineRequests(PartitionLookup lookup, FreshMetadata fresh, BatchChecks checks) {
+        this.lookup = lookup;
+        this.fresh = fresh;
+        this.checks = checks;
+    }
+
+    // ------------------------------------------------------------------ workers
+
+    void open(StageOpenRequest header, ClientChannel<StageOpened, TaskPush> feed)
+            throws RequestFailure {
+        if (header.getWorker().length() > MAX_NAME
+                || header.getWindow() < 1
+                || header.getWindow() > MAX_WINDOW) {
+            throw new RequestFailure(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "a worker has a name of at most "
+                            + MAX_NAME
+                            + " characters, and holds 1 to "
+                            + MAX_WINDOW
+                            + " tasks");
+        }
+        Member member = new Member(controller(header.getAt()));
+        feed.attach(member);
+        StageOpenRequest named =
+                header.getWorker().isEmpty()
+                        ? header.toBuilder().setWorker(feed.caller().name()).build()
+                        : header;
+        member.shard().execute(() -> member.open(feed, named));
+    }
+
+    private ConsumerController controller(PipelineAt at) throws RequestFailure {
+        StreamController partition = lookup.partition(at.getGroup());
+        ConsumerController consumers = lookup.partitions().consumersOf(at.getGroup());
+        if (consumers == null) {
+            throw new RequestFailure(
+                    partition.isServing() ? starting(partition) : partition.notServing());
+        }
+        return consumers;
+    }
+
+    private static Failure starting(StreamController partition) {
+        return Failures.of(
+                ErrorCode.UNAVAILABLE, "the pipelines of " + partition.place() + " are starting");
+    }
+
+    private static Failure notLeading(ConsumerController consumers) {
+        return consumers.isLeading() ? starting(consumers.partition()) : consumers.notLeading();
+    }
+
+    /** A worker's channel as its connection sees it. Its fields belong to the shard. */
+    private static final class Member implements Channels.Source {
+        private final ConsumerController consumers;
+        private @Nullable PipelineTerm term;
+        private @Nullable WorkerChannel channel;
+
+        private Member(ConsumerController consumers) {
+            this.consumers = consumers;
+        }
+
+        Shard shard() {
+            return consumers.partition().shard();
+        }
+
+        void open(Feed<StageOpened, TaskPush> feed, StageOpenRequest request) {
+            term = consumers.pipelines();
+            if (term == null) {
+                feed.end(notLeading(consumers));
+            } else {
+                channel = term.open(feed, request);
+            }
+        }
+
+        void report(
+                TaskReportRequest request,
+                List<ReportedOutput> outputs,
+                Reply<TaskReportResponse> reply) {
+            if (term == null || channel == null) {
+                reply.fail(notLeading(consumers));
+            } else {
+                term.report(channel, request, outputs, reply);
+            }
+        }
+
+        @Override
+        public void grant(Credit credit) {} // reports make room for tasks
+
+        @Override
+        public void close(boolean lost, Runnable then) {
+            shard().execute(() -> {
+                if (term != null && channel != null) {
+                    term.close(channel);
+                }
+                then.run();
+            });
+        }
+    }
+
+    void report(Call<TaskReportRequest, TaskReportResponse> call) throws RequestFailure {
+        TaskReportRequest header = call.request();
+        if (!(call.channels().get(header.getChannel()) instanceof Member member)) {
+            throw new RequestFailure(
+                    ErrorCode.UNKNOWN_CHANNEL,
+                    "this connection has no worker's channel " + header.getChannel());
+        }
+        int count = header.getReportsList().stream().mapToInt(TaskReport::getOutputsCount).sum();
+        List<ReportedOutput> outputs = new ArrayList<>();
+        for (ByteBuffer bytes :
+                SingleRecords.split(SingleRecords.copy(call.input().payload()), count)) {
+            outputs.add(
+                    new ReportedOutput(
+                            bytes, checks.flawOfSingle(bytes, PipelineLimits.RECORD_BYTES)));
+        }
+        Reply<TaskReportResponse> reply = call.reply();
+        member.shard().executeHere(() -> member.report(header, outputs, reply));
+    }
+
+    // ------------------------------------------------------------------ operators
+
+    PipelineFindResponse find(PipelineFindRequest request, Guard guard)
+            throws RequestFailure, InterruptedException {
+        MetadataView view = fresh.fresh();
+        PipelineFindResponse.Builder response = PipelineFindResponse.newBuilder();
+        for (PipelineInfo pipeline : view.pipelines()) {
+            SchemaObject.StreamInfo input = view.stream(pipeline.streamId());
+            if (input != null
+                    && matches(request.getNamespace(), pipeline.ref().namespace())
+                    && matches(request.getName(), pipeline.ref().name())
+                    && guard.shows(pipeline)) {
+                response.addPipelines(
+                        PipelineHead.newBuilder()
+                                .setId(pipeline.id().value())
+                                .setName(pipeline.name().toString())
+                                .setRevision(pipeline.meta().revision())
+                                .setInput(input.name().toString())
+                                .setPartitions(input.spec().partitions())
+                                .addAllStages(
+                                        pipeline.spec().stages().stream()
+                                                .map(StageSpec::name)
+                                                .toList()));
+            }
+        }
+        if (response.getPipelinesCount() == 0 && !request.getName().isEmpty()) {
+            throw new RequestFailure(
+                    ErrorCode.UNKNOWN_PIPELINE,
+                    "there is no pipeline "
+                            + Names.quoted(request.getNamespace() + "/" + request.getName()));
+        }
+        return response.build();
+    }
+
+    private static boolean matches(String wanted, String found) {
+        return wanted.isEmpty() || wanted.equals(found);
+    }
+
+    void figures(PipelineAt at, Reply<PipelineFigures> reply) throws RequestFailure {
+        ask(at, reply, operations -> operations.figures(at, reply));
+    }
+
+    void instances(InstancesRequest request, Reply<InstancesResponse> reply) throws RequestFailure {
+        ask(request.getAt(), reply, operations -> operations.instances(request, reply));
+    }
+
+    void order(Call<PipelineOrderRequest, PipelineOrderResponse> call) throws RequestFailure {
+        PipelineOrderRequest request = call.request();
+        Reply<PipelineOrderResponse> reply = call.reply();
+        String address = call.caller().address();
+        String who =
+                call.caller().name()
+                        + " at "
+                        + address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        ask(request.getAt(), reply, operations -> operations.order(request, who, reply));
+    }
+
+    private void ask(PipelineAt at, Reply<?> reply, Consumer<PipelineOperations> question)
+            throws RequestFailure {
+        ConsumerController consumers = controller(at);
+        consumers
+                .partition()
+                .shard()
+                .execute(() -> {
+                    PipelineTerm term = consumers.pipelines();
+                    if (term == null) {
+                        reply.fail(notLeading(consumers));
+                    } else {
+                        question.accept(term.operations());
+                    }
+                });
+    }
+}

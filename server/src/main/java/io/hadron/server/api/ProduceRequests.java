@@ -1,0 +1,117 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.stream.ProduceAnswer;
+import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.partition.BatchInfo;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.IdVerdict;
+import io.hadron.proto.wire.ProduceRequest;
+import io.hadron.proto.wire.ProduceResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes batches of producers. Checks them on the event loop, and passes them to the partition's
+ * shard.
+ */
+final class ProduceRequests {
+    private static final int MAX_TIMEOUT_MS = 600_000;
+    private static final int DEFAULT_TIMEOUT_MS = 30_000;
+
+    private final PartitionLookup lookup;
+    private final BatchChecks checks;
+    private final OldRecords oldRecords;
+    private final TrafficObserver traffic;
+
+    ProduceRequests(PartitionLookup lookup, BatchChecks checks, TrafficObserver traffic) {
+        this.lookup = lookup;
+        this.checks = checks;
+        this.oldRecords = new OldRecords(lookup.metadata());
+        this.traffic = traffic;
+    }
+
+    /** Why a batch above the usual limit is refused, or null. */
+    @Nullable Failure judgeLarge(long group, int batchBytes) {
+        try {
+            return checks.judgeLarge(batchBytes, lookup.known(group).maxRecordBytes());
+        } catch (RequestFailure e) {
+            return e.failure();
+        }
+    }
+
+    /** Produces a batch. Takes the request over, unless it throws. */
+    void produce(Call<ProduceRequest, ProduceResponse> call) throws RequestFailure {
+        long received = System.nanoTime();
+        ProduceRequest header = call.request();
+        StreamController partition = lookup.partition(header.getGroup());
+        Payload payload = call.input().payload();
+        BatchInfo batch = checks.check(payload.bytes(), partition.maxRecordBytes());
+        PartitionLookup.requireWritable(partition.place());
+        if (batch.isIntent()) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_BATCH,
+                    "a batch of a transaction must be sent on its channel");
+        }
+        oldRecords.check(partition.place(), batch.maxTimestampMs(), header.getPartitions() != 0);
+        int timeout = header.getTimeoutMs() == 0 ? DEFAULT_TIMEOUT_MS : header.getTimeoutMs();
+        ProduceCall append =
+                new ProduceCall(
+                        batch,
+                        header.getPartitions(),
+                        payload,
+                        StreamController.level(header.getAcks()),
+                        Math.clamp(timeout, 1, MAX_TIMEOUT_MS),
+                        new ProduceResponder(call.reply(), batch, received, header.getKnowsIds()),
+                        call.input()::release);
+        partition.shard().executeHere(() -> partition.produce(append));
+    }
+
+    private final class ProduceResponder implements ProduceAnswer {
+        private final Reply<ProduceResponse> reply;
+        private final BatchInfo batch;
+        private final long receivedNanos;
+        private final boolean knowsIds;
+
+        private ProduceResponder(
+                Reply<ProduceResponse> reply,
+                BatchInfo batch,
+                long receivedNanos,
+                boolean knowsIds) {
+            this.knowsIds = knowsIds;
+            this.reply = reply;
+            this.batch = batch;
+            this.receivedNanos = receivedNanos;
+        }
+
+        @Override
+        public void acked(long baseOffset, long term, boolean duplicate) {
+            if (duplicate) {
+                traffic.duplicate();
+            }
+            traffic.produced(batch.count(), batch.sizeBytes(), System.nanoTime() - receivedNanos);
+            reply.answer(
+                    ProduceResponse.newBuilder()
+                            .setBaseOffset(baseOffset)
+                            .setTerm(term)
+                            .setDuplicate(duplicate)
+                            .build());
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            if (knowsIds && failure.getIdsCount() > 0) {
+                if (failure.getIdsList().stream().anyMatch(IdVerdict::hasStoredAt)) {
+                    traffic.duplicate();
+                }
+                reply.answer(
+                        ProduceResponse.newBuilder().addAllLeftOut(failure.getIdsList()).build());
+            } else {
+                reply.fail(failure);
+            }
+        }
+    }
+}

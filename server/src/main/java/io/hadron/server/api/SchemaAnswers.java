@@ -1,0 +1,252 @@
+package io.hadron.server.api;
+
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.AppliedChange;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.machine.HeapNeed;
+import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.Plan;
+import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Managed;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.ddl.DdlRenderer;
+import io.hadron.ddl.DdlResult;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.ChangeRequest;
+import io.hadron.proto.wire.ChangeResponse;
+import io.hadron.proto.wire.DescribeResponse;
+import io.hadron.proto.wire.GetRequest;
+import io.hadron.proto.wire.GetResponse;
+import io.hadron.proto.wire.ObjectInfo;
+import io.hadron.server.api.access.Guard;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Answers requests that read or change the schema. */
+final class SchemaAnswers {
+    private final Supplier<MetadataView> metadata;
+    private final RecordSizes sizes;
+    private final Commands commands;
+    private final ServingWatch serving;
+    private final PartitionAnswers partitions;
+    private final GroupAnswers groups;
+
+    SchemaAnswers(
+            Supplier<MetadataView> metadata,
+            RecordSizes sizes,
+            Commands commands,
+            ServingWatch serving,
+            PartitionAnswers partitions,
+            GroupAnswers groups) {
+        this.metadata = metadata;
+        this.sizes = sizes;
+        this.commands = commands;
+        this.serving = serving;
+        this.partitions = partitions;
+        this.groups = groups;
+    }
+
+    /** Plans the changes of the documents, and reports all their problems. */
+    ChangeResponse plan(SchemaRequests.Documents documents)
+            throws RequestFailure, InterruptedException {
+        ChangeRequest request = documents.request();
+        DdlResult parsed = documents.parsed();
+        MetadataView view = metadata.get();
+        ChangeSet changes = SchemaRequests.changeSet(request, parsed);
+        Plan plan = Planner.plan(view, changes, parsed.broken());
+        List<Problem> problems = new ArrayList<>(plan.problems());
+        if (plan.isApplicable()) {
+            problems.addAll(HeapNeed.refusals(view, command(changes)));
+        }
+        Consequences consequences = groups.backlogs().consequences(view, plan);
+        problems.addAll(consequences.problems());
+        problems.addAll(parsed.problems());
+        problems.addAll(sizes.problems(view, parsed.documents()));
+        problems.sort(
+                Problem.inOrderOf(
+                        request.getFilesList().stream().map(file -> file.getName()).toList()));
+        return SchemaWire.plan(plan, consequences)
+                .addAllProblems(SchemaWire.problems(problems))
+                .build();
+    }
+
+    /** Reports the problems of the documents, without regard to the present schema. */
+    ChangeResponse lint(ChangeRequest request) throws RequestFailure {
+        return ChangeResponse.newBuilder()
+                .addAllProblems(
+                        SchemaWire.problems(SchemaRequests.documents(request).parsed().lint()))
+                .build();
+    }
+
+    /** Applies all documents or none. Waits a moment until new partitions serve. */
+    ChangeResponse apply(SchemaRequests.Documents documents)
+            throws RequestFailure, InterruptedException {
+        ChangeRequest request = documents.request();
+        DdlResult parsed = documents.parsed();
+        if (!parsed.problems().isEmpty()) {
+            throw SchemaWire.rejected(parsed.problems());
+        }
+        List<Problem> tooLarge = sizes.problems(metadata.get(), parsed.documents());
+        if (!tooLarge.isEmpty()) {
+            throw SchemaWire.rejected(tooLarge);
+        }
+        return commit(SchemaRequests.changeSet(request, parsed));
+    }
+
+    ChangeResponse commit(ChangeSet changes) throws RequestFailure, InterruptedException {
+        MetadataView view = metadata.get();
+        Plan plan = Planner.plan(view, changes);
+        requireReadable(view, changes, plan);
+        MetadataCommand.ApplyChangeSet command = command(changes);
+        List<Problem> tooMuch = HeapNeed.refusals(view, command);
+        if (!tooMuch.isEmpty()) {
+            throw SchemaWire.rejected(tooMuch);
+        }
+        Consequences consequences = groups.backlogs().consequences(view, plan);
+        if (!consequences.problems().isEmpty()) {
+            throw SchemaWire.rejected(
+                    Stream.concat(consequences.problems().stream(), plan.problems().stream())
+                            .toList());
+        }
+        MetadataOutcome outcome = commands.send(command);
+        return switch (outcome) {
+            case MetadataOutcome.ChangeSetApplied applied -> {
+                serving.await(
+                        applied.changes().stream()
+                                .filter(change ->
+                                        change.action() != AppliedChange.ChangeAction.DELETE)
+                                .map(AppliedChange::ref)
+                                .toList(),
+                        applied.version());
+                yield SchemaWire.applied(plan, consequences, applied);
+            }
+            case MetadataOutcome.Rejected rejected ->
+                    throw SchemaWire.rejected(placed(rejected.problems(), plan));
+            case MetadataOutcome.NodeAccepted _,
+                    MetadataOutcome.EstablishedReported _,
+                    MetadataOutcome.ProducerIdsAllocated _,
+                    MetadataOutcome.PurgesConfirmed _,
+                    MetadataOutcome.NodeRegistered _,
+                    MetadataOutcome.NodesDown _,
+                    MetadataOutcome.NodeUpdated _,
+                    MetadataOutcome.NodeGone _,
+                    MetadataOutcome.TermsStarted _,
+                    MetadataOutcome.LearnersSet _,
+                    MetadataOutcome.CaughtUpReported _,
+                    MetadataOutcome.LevelRaised _,
+                    MetadataOutcome.RecoveryForced _ ->
+                    throw new IllegalStateException("a change set was answered with " + outcome);
+        };
+    }
+
+    /**
+     * Keeps the name of a pipeline out of the controller's log while older nodes, which could not
+     * read even a refused command, may be members.
+     */
+    private static void requireReadable(MetadataView view, ChangeSet changes, Plan plan)
+            throws RequestFailure {
+        boolean namesPipeline =
+                Stream.of(
+                                changes.objects().stream().map(DesiredObject::ref),
+                                changes.deletes().stream(),
+                                changes.options().allowDataLoss().stream())
+                        .flatMap(refs -> refs)
+                        .anyMatch(ref -> ref.kind() == Kind.PIPELINE);
+        if (namesPipeline && view.featureLevel() < FeatureLevel.PIPELINES) {
+            throw SchemaWire.rejected(
+                    plan.problems().isEmpty()
+                            ? List.of(
+                                    Problem.of(
+                                            ProblemCode.NOT_AVAILABLE_YET,
+                                            "pipelines need feature level "
+                                                    + FeatureLevel.PIPELINES,
+                                            "raise the level with: hadron cluster upgrade"))
+                            : plan.problems());
+        }
+    }
+
+    /**
+     * Gives problems the lines of their fields. The cluster controller knows only the first line of
+     * each document.
+     */
+    private static List<Problem> placed(List<Problem> problems, Plan plan) {
+        Map<String, Problem> local = new HashMap<>();
+        plan.problems().forEach(problem -> local.putIfAbsent(problem.message(), problem));
+        return problems.stream()
+                .map(problem ->
+                        Objects.requireNonNullElse(local.remove(problem.message()), problem))
+                .toList();
+    }
+
+    private static MetadataCommand.ApplyChangeSet command(ChangeSet changes) {
+        return MetadataCommand.ApplyChangeSet.of(changes, System.currentTimeMillis());
+    }
+
+    GetResponse get(GetRequest request, Guard guard) {
+        MetadataView view = metadata.get();
+        GetResponse.Builder response = GetResponse.newBuilder();
+        List<SchemaObject> all = new ArrayList<>(view.namespaces());
+        all.addAll(view.streams());
+        all.addAll(view.groups());
+        all.addAll(view.pipelines());
+        for (SchemaObject object : all) {
+            ObjectRef ref = object.ref();
+            String namespace = ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace();
+            boolean hidden =
+                    ref.namespaceName().equals(NamespaceName.SYSTEM)
+                            && request.getNamespace().isEmpty();
+            if (!hidden
+                    && matches(request.getKind(), ref.kind().text())
+                    && matches(request.getNamespace(), namespace)
+                    && matches(request.getName(), ref.name())
+                    && guard.shows(object)) {
+                response.addObjects(info(object));
+            }
+        }
+        return response.build();
+    }
+
+    private static boolean matches(String wanted, String found) {
+        return wanted.isEmpty() || wanted.equals(found);
+    }
+
+    DescribeResponse describe(ObjectRef ref) throws RequestFailure, InterruptedException {
+        SchemaObject object = metadata.get().object(ref);
+        if (object == null) {
+            throw new RequestFailure(ErrorCode.UNKNOWN_OBJECT, "there is no " + ref);
+        }
+        DescribeResponse.Builder response = DescribeResponse.newBuilder().setObject(info(object));
+        switch (object) {
+            case SchemaObject.NamespaceInfo _, SchemaObject.PipelineInfo _ -> {}
+            case SchemaObject.StreamInfo stream -> response.addAllPartitions(partitions.of(stream));
+            case SchemaObject.GroupInfo group -> response.setGroup(groups.info(group));
+        }
+        return response.build();
+    }
+
+    private static ObjectInfo info(SchemaObject object) {
+        Managed managed = object.meta().managed();
+        return ObjectInfo.newBuilder()
+                .setRef(SchemaWire.ref(object.ref()))
+                .setId(object.id().value())
+                .setRevision(object.meta().revision())
+                .setYaml(DdlRenderer.yaml(object))
+                .setBranch(managed == null ? "" : managed.branch())
+                .setBranchRevision(managed == null ? 0 : managed.revision())
+                .build();
+    }
+}

@@ -1,0 +1,119 @@
+package io.hadron.server.api;
+
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Managed;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.ddl.DdlParser;
+import io.hadron.ddl.DdlResult;
+import io.hadron.ddl.SourceFile;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.ChangeRequest;
+import io.hadron.proto.wire.DeleteRequest;
+import io.hadron.server.api.access.Needs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Reads the documents and names in requests on the schema, without a look at the metadata. */
+final class SchemaRequests {
+    private SchemaRequests() {}
+
+    /** A request with its parsed files. */
+    record Documents(ChangeRequest request, DdlResult parsed) {
+        /** Includes the objects of broken documents, since a plan looks them up too. */
+        Needs needs() {
+            Needs sound = Needs.each(parsed.documents(), Needs.OfDocument::new);
+            return parsed.broken().isEmpty()
+                    ? sound
+                    : sound.and(Needs.each(parsed.broken(), Needs::change));
+        }
+    }
+
+    static ChangeSet deletion(DeleteRequest request) throws RequestFailure {
+        List<ObjectRef> refs = new ArrayList<>();
+        for (io.hadron.proto.wire.ObjectRef object : request.getObjectsList()) {
+            refs.add(ref(object));
+            requireOwn(refs.getLast().namespaceName());
+        }
+        ChangeSet.Options options =
+                request.getAllowDataLoss()
+                        ? ChangeSet.Options.NONE.allowing(refs)
+                        : ChangeSet.Options.NONE;
+        return ChangeSet.deletion(
+                requestId(request.getRequestId()),
+                refs,
+                request.getTakeOver() ? options.takingOver() : options);
+    }
+
+    static Documents documents(ChangeRequest request) throws RequestFailure {
+        List<SourceFile> files =
+                request.getFilesList().stream()
+                        .map(file -> new SourceFile(file.getName(), file.getText()))
+                        .toList();
+        return new Documents(request, DdlParser.parse(files, namespace(request.getNamespace())));
+    }
+
+    static ChangeSet changeSet(ChangeRequest request, DdlResult parsed) throws RequestFailure {
+        try {
+            TreeSet<ObjectRef> allowed = new TreeSet<>();
+            request.getAllowDataLossList().forEach(text -> allowed.add(ObjectRef.parse(text)));
+            Managed managed =
+                    request.getBranch().isEmpty()
+                            ? null
+                            : new Managed(request.getBranch(), request.getRevision());
+            return ChangeSet.apply(
+                    requestId(request.getRequestId()),
+                    parsed.documents(),
+                    new ChangeSet.Options(managed, request.getTakeOver(), allowed, 0));
+        } catch (IllegalArgumentException e) {
+            throw new RequestFailure(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    static ObjectRef ref(io.hadron.proto.wire.ObjectRef object) throws RequestFailure {
+        Kind kind =
+                Kind.of(object.getKind())
+                        .orElseThrow(() ->
+                                new RequestFailure(
+                                        ErrorCode.INVALID_REQUEST,
+                                        "unknown kind "
+                                                + object.getKind()
+                                                + "; known: "
+                                                + Kind.availableKinds()));
+        try {
+            return kind == Kind.NAMESPACE
+                    ? ObjectRef.namespace(new NamespaceName(object.getName()))
+                    : new ObjectRef(kind, object.getNamespace(), object.getName());
+        } catch (IllegalArgumentException e) {
+            throw new RequestFailure(ErrorCode.INVALID_NAME, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static NamespaceName namespace(String name) throws RequestFailure {
+        try {
+            return name.isEmpty() ? NamespaceName.DEFAULT : requireOwn(new NamespaceName(name));
+        } catch (IllegalArgumentException e) {
+            throw new RequestFailure(ErrorCode.INVALID_NAME, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static NamespaceName requireOwn(NamespaceName namespace) throws RequestFailure {
+        if (namespace.equals(NamespaceName.SYSTEM)) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_NAME,
+                    "the namespace " + namespace + " belongs to the broker");
+        }
+        return namespace;
+    }
+
+    private static String requestId(String id) throws RequestFailure {
+        if (id.length() > ChangeSet.MAX_REQUEST_ID) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_REQUEST,
+                    "request id is longer than " + ChangeSet.MAX_REQUEST_ID);
+        }
+        return id;
+    }
+}

@@ -1,0 +1,54 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Reply;
+import io.hadron.control.shard.Shard;
+import io.hadron.proto.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** Calls shards from virtual threads, and waits for their answers. */
+final class ShardCalls {
+    private static final long TIMEOUT_MS = 10_000;
+
+    private ShardCalls() {}
+
+    /** Runs the action on the shard. It answers through the reply, now or later. */
+    static <T> CompletableFuture<T> ask(Shard shard, Consumer<Reply<T>> action) {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        Reply<T> reply =
+                Reply.of(
+                        future::complete,
+                        failure -> future.completeExceptionally(new RequestFailure(failure)));
+        shard.execute(() -> action.accept(reply));
+        return future;
+    }
+
+    /** Waits for all answers. Throws the first failure. */
+    static <T> List<T> await(List<CompletableFuture<T>> questions)
+            throws RequestFailure, InterruptedException {
+        List<T> answers = new ArrayList<>();
+        for (CompletableFuture<T> question : questions) {
+            answers.add(await(question));
+        }
+        return answers;
+    }
+
+    static <T> T await(CompletableFuture<T> question) throws RequestFailure, InterruptedException {
+        try {
+            return question.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RequestFailure failure) {
+                throw failure;
+            }
+            throw new IllegalStateException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new RequestFailure(
+                    ErrorCode.TIMEOUT, "a partition did not answer within " + TIMEOUT_MS + " ms");
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Names;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TopicNames;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
+import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.TopicAskRequest;
+import io.hadron.proto.wire.TopicDone;
+import io.hadron.proto.wire.TopicOpenRequest;
+import io.hadron.proto.wire.TopicPublishRequest;
+import io.hadron.proto.wire.TopicPush;
+import io.hadron.proto.wire.TopicReplyRequest;
+import io.hadron.server.topic.Published;
+import io.hadron.server.topic.Subscriber;
+import io.hadron.server.topic.TopicRouter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the requests of topics, and passes them to the router. Called on event loops. */
+final class TopicRequests {
+    private static final int MAX_TIMEOUT_MS = 3_600_000;
+    private static final int MAX_ERROR = 1_000;
+
+    private final TopicRouter router;
+    private final BatchChecks checks;
+    private final Supplier<MetadataView> metadata;
+
+    TopicRequests(TopicRouter router, BatchChecks checks, Supplier<MetadataView> metadata) {
+        this.router = router;
+        this.checks = checks;
+        this.metadata = metadata;
+    }
+
+    void open(TopicOpenRequest header, ClientChannel<TopicDone, TopicPush> feed)
+            throws RequestFailure {
+        checkName(header.getPattern(), true);
+        if (!header.getQueue().isEmpty()) {
+            checkName(header.getQueue(), false);
+        }
+        String full = router.refusal();
+        if (full != null) {
+            throw new RequestFailure(ErrorCode.LIMIT_EXCEEDED, full);
+        }
+        Listener listener = new Listener();
+        feed.attach(listener);
+        listener.subscriber = router.subscribe(feed, header);
+    }
+
+    /** A subscription as its connection sees it. */
+    private final class Listener implements Channels.Source {
+        private volatile @Nullable Subscriber subscriber;
+
+        @Override
+        public void grant(Credit credit) {
+            if (credit.getAdd() < 0) {
+                router.drain(Objects.requireNonNull(subscriber));
+            } else {
+                Objects.requireNonNull(subscriber).grant(credit.getAdd());
+            }
+        }
+
+        @Override
+        public void close(boolean lost, Runnable then) {
+            router.unsubscribe(Objects.requireNonNull(subscriber));
+            then.run();
+        }
+    }
+
+    void publish(Call<TopicPublishRequest, TopicDone> call) throws RequestFailure {
+        List<String> topics = call.request().getTopicsList();
+        List<ByteBuffer> payload =
+                SingleRecords.split(SingleRecords.copy(call.input().payload()), topics.size());
+        List<Published> batches = new ArrayList<>(topics.size());
+        for (int i = 0; i < topics.size(); i++) {
+            checkName(topics.get(i), false);
+            batches.add(new Published(topics.get(i), checked(payload.get(i), Integer.MAX_VALUE)));
+        }
+        Reply<TopicDone> reply = call.reply();
+        router.publish(batches, () -> reply.answer(TopicDone.getDefaultInstance()));
+    }
+
+    void ask(Call<TopicAskRequest, TopicDone> call) throws RequestFailure {
+        TopicAskRequest header = call.request();
+        checkName(header.getTopic(), false);
+        Published question =
+                new Published(
+                        header.getTopic(), checked(SingleRecords.copy(call.input().payload()), 1));
+        router.ask(
+                question,
+                Math.clamp(Integer.toUnsignedLong(header.getTimeoutMs()), 1, MAX_TIMEOUT_MS),
+                call.reply());
+    }
+
+    void reply(Call<TopicReplyRequest, TopicDone> call) throws RequestFailure {
+        TopicReplyRequest header = call.request();
+        String error =
+                header.getError().substring(0, Math.min(header.getError().length(), MAX_ERROR));
+        ByteBuffer record = SingleRecords.copy(call.input().payload());
+        Caller caller = call.caller();
+        Reply<TopicDone> reply = call.reply();
+        if (header.getReturned()) {
+            router.returned(caller, header.getToken());
+            reply.answer(TopicDone.getDefaultInstance());
+            return;
+        }
+        try {
+            router.reply(
+                    caller,
+                    header.getToken(),
+                    error.isEmpty() ? checked(record, 1) : record,
+                    error,
+                    () -> reply.answer(TopicDone.getDefaultInstance()));
+        } catch (RequestFailure e) {
+            router.reply(caller, header.getToken(), record, e.failure().getMessage(), () -> {});
+            throw e;
+        }
+    }
+
+    private void checkName(String name, boolean pattern) throws RequestFailure {
+        if (metadata.get().featureLevel() < FeatureLevel.PIPELINES) {
+            throw new RequestFailure(
+                    Failures.builder(
+                                    ErrorCode.NOT_AVAILABLE_YET,
+                                    "topics need feature level " + FeatureLevel.PIPELINES)
+                            .setAdvice("Raise the level with: hadron cluster upgrade")
+                            .build());
+        }
+        String problem = TopicNames.problem(name, pattern);
+        if (problem != null) {
+            throw new RequestFailure(ErrorCode.INVALID_NAME, Names.quoted(name) + ": " + problem);
+        }
+    }
+
+    private ByteBuffer checked(ByteBuffer batch, int mostRecords) throws RequestFailure {
+        if (batch.remaining() > TopicNames.MAX_BATCH_BYTES) {
+            throw new RequestFailure(
+                    ErrorCode.RECORD_TOO_LARGE,
+                    "topic messages of "
+                            + batch.remaining()
+                            + " bytes, "
+                            + TopicNames.MAX_BATCH_BYTES
+                            + " are allowed");
+        }
+        if (checks.check(batch, TopicNames.MAX_BATCH_BYTES).count() > mostRecords
+                || BatchView.of(batch, 0).compression() != Compression.NONE) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_BATCH,
+                    "topic messages are not compressed, and a request or reply is one record");
+        }
+        return batch;
+    }
+}

@@ -1,0 +1,127 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
+import io.hadron.control.transaction.TransactionController;
+import io.hadron.control.transaction.TransactionDesk;
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.TransactionStream;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.wire.TxInfo;
+import io.hadron.proto.wire.TxListRequest;
+import io.hadron.proto.wire.TxListResponse;
+import io.hadron.proto.wire.TxPrepareResponse;
+import io.hadron.proto.wire.TxQuestion;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * Answers the requests about transactions that need no channel. They block, so they run on virtual
+ * threads.
+ */
+record TransactionAnswers(
+        PartitionLookup lookup, FreshMetadata fresh, Commands commands, ServingWatch serving) {
+    /** Creates the system stream unless it exists, and waits a while for its leaders. */
+    TxPrepareResponse prepare() throws RequestFailure, InterruptedException {
+        MetadataView view = fresh.fresh();
+        if (view.featureLevel() < FeatureLevel.TRANSACTIONS) {
+            throw new RequestFailure(
+                    Failures.builder(
+                                    ErrorCode.NOT_AVAILABLE_YET,
+                                    "transactions need feature level "
+                                            + FeatureLevel.TRANSACTIONS
+                                            + "; the cluster is at level "
+                                            + view.featureLevel())
+                            .setAdvice("Upgrade all nodes, then run: hadron cluster upgrade")
+                            .build());
+        }
+        if (view.stream(TransactionStream.NAME) == null) {
+            MetadataOutcome outcome =
+                    commands.send(
+                            MetadataCommand.ApplyChangeSet.of(
+                                    TransactionStream.creation(view), System.currentTimeMillis()));
+            view = fresh.fresh();
+            if (outcome instanceof MetadataOutcome.Rejected rejected
+                    && view.stream(TransactionStream.NAME) == null) {
+                throw new RequestFailure(
+                        ErrorCode.UNAVAILABLE,
+                        "the transaction controllers cannot be created: "
+                                + rejected.problems().getFirst().message());
+            }
+        }
+        serving.await(
+                List.of(io.hadron.core.model.ObjectRef.stream(TransactionStream.NAME)),
+                view.version());
+        return TxPrepareResponse.getDefaultInstance();
+    }
+
+    TxListResponse list(TxListRequest request) throws RequestFailure, InterruptedException {
+        return ask(
+                lookup.transactions(request.getGroup()),
+                (desk, reply) -> reply.answer(desk.list()));
+    }
+
+    TxInfo describe(TxQuestion question) throws RequestFailure, InterruptedException {
+        return ask(controllerOf(question), (desk, reply) -> desk.describe(question.getId(), reply));
+    }
+
+    TxInfo status(TxQuestion question) throws RequestFailure, InterruptedException {
+        return settle(question, "its outcome was asked for while it was open");
+    }
+
+    TxInfo abort(TxQuestion question) throws RequestFailure, InterruptedException {
+        TxInfo info = settle(question, "an operator aborted it");
+        if (info.getState() != TxInfo.State.ROLLED_BACK) {
+            throw new RequestFailure(
+                    Failures.builder(
+                                    ErrorCode.TRANSACTION_ENDED,
+                                    "transaction "
+                                            + TransactionIds.text(question.getId())
+                                            + (info.getState() == TxInfo.State.FORGOTTEN
+                                                    ? " ended long ago"
+                                                    : " is committed")
+                                            + ", so it cannot be aborted")
+                            .setAdvice("List the open ones: hadron tx list")
+                            .build());
+        }
+        return info;
+    }
+
+    private TxInfo settle(TxQuestion question, String why)
+            throws RequestFailure, InterruptedException {
+        return ask(
+                controllerOf(question), (desk, reply) -> desk.settle(question.getId(), why, reply));
+    }
+
+    private TransactionController controllerOf(TxQuestion question) throws RequestFailure {
+        TransactionController controller = lookup.transactions(question.getGroup());
+        long first = TransactionIds.first(controller.partition().place().index());
+        if (question.getId() < first
+                || TransactionIds.first(TransactionIds.controller(question.getId())) != first) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_REQUEST,
+                    "the id does not belong to " + controller.partition().place());
+        }
+        return controller;
+    }
+
+    private static <T> T ask(
+            TransactionController controller, BiConsumer<TransactionDesk, Reply<T>> question)
+            throws RequestFailure, InterruptedException {
+        return ShardCalls.await(
+                ShardCalls.<T>ask(
+                        controller.partition().shard(),
+                        reply -> {
+                            TransactionDesk desk = controller.desk();
+                            if (desk == null) {
+                                reply.fail(controller.partition().notServing());
+                            } else {
+                                question.accept(desk, reply);
+                            }
+                        }));
+    }
+}

@@ -1,0 +1,33 @@
+package io.hadron.server.api.access;
+
+/** A right that an operation can need. The {@link Policy} decides which rights imply others. */
+public enum Right {
+    /** Append records to a stream. */
+    PUBLISH,
+    /** Read the records of a stream. */
+    CONSUME,
+    /** Create a consumer group, join it, and settle its messages. */
+    GROUPS,
+    /** Work on a stage of a pipeline. */
+    STAGES,
+    /** Take topic messages away from others, as a member of a queue or as a responder. */
+    TOPICS,
+    /** Publish or ask on a topic. */
+    TOPICS_SEND,
+    /** Receive copies of topic messages. */
+    TOPICS_LISTEN,
+    /** See an object, its offsets and its figures. */
+    VIEW,
+    /** Change or delete an object, or change its progress. */
+    MANAGE,
+    /** See nodes and transactions. */
+    CLUSTER_VIEW,
+    /** Drain, cordon, rebalance, pause, retry and abort. */
+    CLUSTER_OPERATE,
+    /** Change namespaces, members and the feature level. */
+    CLUSTER_ADMIN,
+    /** Make the calls that nodes make on each other's broker ports. */
+    NODE,
+    /** Use the caller's own channels and transactions, and operations that show no object. */
+    EVERY_CALLER
+}
