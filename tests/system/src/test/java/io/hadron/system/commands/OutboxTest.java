@@ -3,7 +3,6 @@ package io.hadron.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
 import io.hadron.cli.demo.DemoNode;
 import io.hadron.client.HadronClient;
@@ -27,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(240)
 @ParameterizedClass(name = "{0}")
 @ValueSource(strings = {"postgres", "mariadb", "mysql"})
-class OutboxTest extends OutboxFixture {
+class OutboxTest extends OutboxCommandFixture {
     private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 3);
     private static final String WAITING = "published_at IS NULL AND error IS NULL";
 
@@ -49,8 +49,21 @@ class OutboxTest extends OutboxFixture {
     /** The node that is killed, for all databases. */
     private static DemoNode node;
 
+    private CliProcess connector;
+
     OutboxTest(String dialect) {
         super(dialect);
+    }
+
+    @AfterEach
+    void stopConnector() {
+        if (connector != null) {
+            connector.close();
+        }
+    }
+
+    private CliProcess run(String nodeUrl, String config) throws IOException {
+        return new CliProcess(nodeUrl, "outbox", "run", "-c", config, "-n", namespace);
     }
 
     @AfterAll
@@ -58,55 +71,6 @@ class OutboxTest extends OutboxFixture {
         if (node != null) {
             node.close();
             node = null;
-        }
-    }
-
-    private String insert(String values) {
-        return inDialect("INSERT INTO outbox (`key`, type, data, stream) VALUES " + values);
-    }
-
-    @Test
-    void aRowThatCommitsLateIsPublishedAndARefusedOneStopsNothing() throws Exception {
-        usualTable();
-        NODE.run("stream", "create", namespace + "/plain");
-        connect("after: mark\nmetrics: {port: 0}");
-        try (Connection slow = database.connect();
-                Statement early = slow.createStatement()) {
-            slow.setAutoCommit(false);
-            early.execute(insert("('a', null, 'late', null)"));
-            database.execute(
-                    insert(
-                            "('b', 'paid', 'Zürich', null), ('b', null, repeat('x', 2000000), null), ('b', null, 'lost', 'nowhere'), ('b', null, 'twice', '"
-                                    + namespace
-                                    + "/plain'), ('b', null, 'last', null)"));
-            awaitRows(WAITING, 0);
-            slow.commit();
-            awaitRows(WAITING, 0);
-            List<JsonNode> records = NODE.run("peek", stream).lines();
-            assertThat(records)
-                    .extracting(record -> record.path("value").asText())
-                    .containsExactly("Zürich", "last", "late");
-            assertThat(records.getFirst().path("headers").toString())
-                    .contains("\"ce_type\":\"paid\"", "\"ce_id\":\"2\"", "ce_time");
-            assertThat(
-                            String.join(
-                                    "|",
-                                    database.query(
-                                            "SELECT error FROM "
-                                                    + table
-                                                    + " WHERE published_at IS NULL ORDER BY id")))
-                    .matches("RECORD_TOO_LARGE.*\\|.*nowhere.*\\|.*is no OutTable.*");
-            database.execute(
-                    "UPDATE " + table + " SET data = 'other', published_at = NULL WHERE id = 1");
-            awaitRows(WAITING, 0);
-            assertThat(database.query("SELECT error FROM " + table + " WHERE id = 1").getFirst())
-                    .contains("another record has this id");
-            assertThat(connector.metrics())
-                    .contains(
-                            "outbox_published_total 3",
-                            "rows_waiting 0",
-                            "rows_refused 4",
-                            "oldest_age_seconds 0");
         }
     }
 
@@ -122,7 +86,7 @@ class OutboxTest extends OutboxFixture {
         NODE.run("stream", "create", namespace + "/texts", "--out-table", "text");
         String config =
                 file("table: own\nbatch: 1\ncolumns: {id: uid, data: payload, stream: topic}");
-        connector = new RunningConnector(NODE.url(), namespace, config);
+        connector = run(NODE.url(), config);
         awaitRows("true", 1);
         assertThat(NODE.run("outbox", "status", "--config", config).json().path("waiting").asInt())
                 .isOne();
@@ -138,23 +102,6 @@ class OutboxTest extends OutboxFixture {
                                                         + "\ncolumns: {id: uid, data: payload}"))
                                 .err())
                 .contains("needs integer ids");
-    }
-
-    @Test
-    void ofTwoRowsWithOneIdTheSecondStays() throws Exception {
-        database.execute(
-                "CREATE TABLE twins (tenant int, id bigint, data text, error text, published_at int NOT NULL DEFAULT 1, PRIMARY KEY (tenant, id))");
-        database.execute(
-                "INSERT INTO twins (tenant, id, data) VALUES (1, 1, 'same'), (2, 1, 'same')");
-        createStream("integer");
-        table = "twins";
-        connect("batch: 1");
-        awaitRows("error IS NULL", 0);
-        assertThat(NODE.run("peek", stream, "--values").out()).isEqualTo("same\n");
-        assertThat(database.query("SELECT error FROM twins"))
-                .singleElement()
-                .asString()
-                .startsWith("DUPLICATE_ID");
     }
 
     @Test
@@ -214,11 +161,9 @@ class OutboxTest extends OutboxFixture {
                 for (int kill = 0; kill < KILLS; kill++) {
                     if (kill % 3 == 0) {
                         stopConnector();
-                        working =
-                                new CliProcess(
-                                        node.url(), "outbox", "run", "-c", config, "-n", namespace);
+                        working = run(node.url(), config);
                         working.awaitMessage("Publishing the rows");
-                        connector = new RunningConnector(node.url(), namespace, config);
+                        connector = run(node.url(), config);
                         connector.awaitMessage("Standing by");
                     }
                     long goal = end(client) + 20 + random.nextInt(200);

@@ -1,12 +1,9 @@
-package io.hadron.system.commands;
+package io.hadron.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
 import io.hadron.ddl.SourceFile;
-import io.hadron.outbox.Connector;
-import io.hadron.outbox.OutboxConfig;
-import io.hadron.outbox.OutboxException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,9 +1,8 @@
-package io.hadron.system.commands;
+package io.hadron.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.client.HadronClient;
+import io.hadron.client.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -33,10 +32,10 @@ class OutboxDialectsTest extends OutboxFixture {
                         + "('a', 'old', '2026-01-01'), ('a', 'key', '2026-01-01'), ('a', 'time', '2026-01-01')");
         connect("batch: 1");
         awaitValues("old", "key", "time");
-        try (HadronClient client = NODE.client()) {
-            // Offset 0 holds the start of the term.
-            assertThat(client.admin().trim(stream, 0, 2)).isEqualTo(2);
-        }
+
+        // Offset 0 holds the start of the term.
+        assertThat(NODE.admin().trim(stream, 0, 2)).isEqualTo(2);
+
         sql("TRUNCATE outbox" + (database.isPostgres() ? " RESTART IDENTITY" : ""));
         sql(
                 insert
@@ -109,10 +108,11 @@ class OutboxDialectsTest extends OutboxFixture {
                         + "', 7, '[\"ü😀\"]', 'at noon')");
         connect("");
         awaitValues("[\"ü😀\"]");
-        JsonNode record = records().getFirst();
-        assertThat(record.path("key").asText()).isEqualTo(uuid);
-        assertThat(record.path("headers").toString())
-                .contains(uuid, "\"ce_subject\":\"7\"", "\"outbox-created\":\"at noon\"");
+        Message record = records().getFirst();
+        assertThat(record.keyText()).isEqualTo(uuid);
+        assertThat(record.headers()).anyMatch(header -> uuid.equals(record.header(header.key())));
+        assertThat(record.subject()).isEqualTo("7");
+        assertThat(record.header("outbox-created")).isEqualTo("at noon");
     }
 
     @Test
@@ -157,9 +157,7 @@ class OutboxDialectsTest extends OutboxFixture {
         connector.awaitMessage("may now be customer");
         connect("columns: {key: customer}");
         awaitRows("true", 0);
-        assertThat(records())
-                .extracting(record -> record.path("key").asText())
-                .containsExactly("a", "b");
+        assertThat(records()).extracting(Message::keyText).containsExactly("a", "b");
     }
 
     @Test

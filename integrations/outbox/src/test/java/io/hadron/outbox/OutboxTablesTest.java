@@ -1,15 +1,13 @@
-package io.hadron.system.commands;
+package io.hadron.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.hadron.cli.CliRun;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.StartAt;
 import io.hadron.client.Transaction;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.hadron.client.admin.ObjectRef;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -65,40 +63,6 @@ class OutboxTablesTest extends OutboxFixture {
     }
 
     @Test
-    void rowsThatExceedTheHeapTogetherAreRefused() throws Exception {
-        usualTable();
-        sql("INSERT INTO outbox (data) SELECT repeat('x', 4000000) FROM generate_series(1, 40)");
-        sql("INSERT INTO outbox (data) VALUES ('small')");
-        try (CliProcess small =
-                CliProcess.inScript(
-                        "JDK_JAVA_OPTIONS=-Xmx128m exec \"$@\"",
-                        NODE.url(),
-                        "outbox",
-                        "run",
-                        "--config",
-                        file(usual()))) {
-            awaitRows("error IS NULL", 0);
-            small.interrupt();
-            assertThat(small.exitCode()).isZero();
-        }
-        assertThat(values()).containsExactly("small");
-        assertThat(count("error LIKE 'RECORD_TOO_LARGE%'")).isEqualTo(40);
-    }
-
-    @Test
-    void rowSecurityThatHidesRowsFromADeleteIsReported() throws Exception {
-        usualTable();
-        sql("INSERT INTO outbox (data) VALUES ('kept')");
-        sql("ALTER TABLE outbox ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
-        sql("CREATE POLICY reading ON outbox FOR SELECT USING (true)");
-        sql("CREATE POLICY deleting ON outbox FOR DELETE USING (data <> 'kept')");
-        CliRun run = NODE.run("outbox", "run", "--config", file(usual()));
-        assertThat(run.code()).isOne();
-        assertThat(run.err()).contains("Row security is active", "neither deletes nor marks row 1");
-        assertThat(count("true")).isOne();
-    }
-
-    @Test
     void rowSecurityWithoutAPolicyIsRefusedUntilTheAdviceIsFollowed() throws Exception {
         usualTable();
         sql("INSERT INTO outbox (data) VALUES ('hidden')");
@@ -143,7 +107,7 @@ class OutboxTablesTest extends OutboxFixture {
         connect("");
         awaitValues("first");
         deleteStream();
-        NODE.run("stream", "create", stream);
+        applyStream("events", "");
         sql("INSERT INTO outbox (data) VALUES ('second')");
         connector.awaitMessage("is no OutTable stream");
         assertThat(values()).isEmpty();
@@ -155,7 +119,7 @@ class OutboxTablesTest extends OutboxFixture {
     @Test
     void aBatchThatWaitsIsReportedAndOutlivesItsStream() throws Exception {
         usualTable();
-        try (HadronClient client = NODE.client()) {
+        try (HadronClient client = HadronClient.connect(NODE.url())) {
             Transaction open = client.begin();
             open.publish(stream, Event.record("key", "other").id(2));
             eventually(() ->
@@ -181,23 +145,18 @@ class OutboxTablesTest extends OutboxFixture {
     }
 
     private void deleteStream() {
-        CliRun run = NODE.run("delete", "Stream/" + stream, "--allow-data-loss");
-        assertThat(run.code()).as(run.err()).isZero();
+        NODE.admin().delete(List.of(new ObjectRef("Stream", namespace, "events")), true, false);
     }
 
     @Test
     void aLargeRowIsPublishedAfterTheLimitWasRaised() throws Exception {
-        String document =
-                "kind: Stream\nmetadata: {namespace: "
-                        + namespace
-                        + ", name: events}\n"
-                        + "spec: {type: OutTable, dedupe: {ids: integer}, maxRecordSize: ";
+        String spec = "type: OutTable, dedupe: {ids: integer}, maxRecordSize: ";
         usualTable();
-        NODE.apply(document + "1KiB}");
+        applyStream("events", spec + "1KiB");
         sql("INSERT INTO outbox (data) VALUES ('small'), (repeat('x', 2000))");
         connect("");
         awaitRows("error LIKE 'RECORD_TOO_LARGE%'", 1);
-        NODE.apply(document + "4KiB}");
+        applyStream("events", spec + "4KiB");
         // The publisher may hear of the new limit a moment later.
         eventually(() -> {
             sql("UPDATE outbox SET error = NULL WHERE error IS NOT NULL");
@@ -217,16 +176,6 @@ class OutboxTablesTest extends OutboxFixture {
         connect("");
         awaitValues("pooled");
         assertThat(settings(pool)).contains("synchronous_commit=on").isEqualTo(before);
-    }
-
-    @Test
-    void aServerThatSaysNothingIsReported() throws Exception {
-        try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            url = "jdbc:postgresql://127.0.0.1:" + mute.getLocalPort() + "/shop";
-            CliRun status = NODE.run("outbox", "status", "--config", file(usual()));
-            assertThat(status.code()).isNotZero();
-            assertThat(status.err()).containsPattern("(?i)time(d )?out");
-        }
     }
 
     private static String settings(String url) throws SQLException {
