@@ -70,6 +70,10 @@
       <groupId>io.hadron</groupId>
       <artifactId>hadron-fixtures</artifactId>
     </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -43,6 +43,10 @@
       <groupId>io.hadron</groupId>
       <artifactId>hadron-history</artifactId>
     </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

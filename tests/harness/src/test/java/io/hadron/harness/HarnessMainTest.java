@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,5 +61,14 @@ class HarnessMainTest {
                         "harness: --nodes takes a number from 1 to 9, not 0; see hadron harness --help");
         assertThat(run("--help")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("usage: hadron harness");
+    }
+
+    @Test
+    void laterOptionsOverrideEarlierOnesAndSettingsAddUp() {
+        var request = HarnessRequest.parse("--short --rounds 7 --set A=1 --set B=x=y".split(" "));
+        assertThat(request.rounds).isEqualTo(7);
+        assertThat(request.brief).isTrue();
+        assertThat(request.report).isNull();
+        assertThat(request.settings).isEqualTo(Map.of("A", "1", "B", "x=y"));
     }
 }

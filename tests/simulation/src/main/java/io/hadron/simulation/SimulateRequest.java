@@ -1,0 +1,110 @@
+package io.hadron.simulation;
+
+import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.world.FaultKind;
+import picocli.CommandLine.Option;
+
+/** The options of {@code ./hadron simulate}. */
+final class SimulateRequest {
+    private static final int MAX_THREADS = 1_000;
+
+    long seeds = 1_000;
+    int threads = Runtime.getRuntime().availableProcessors();
+    SimulationOptions options = SimulationOptions.seed(1);
+
+    @Option(names = "--all")
+    boolean all;
+
+    @Option(names = "--help")
+    boolean help;
+
+    @Option(names = "--history")
+    boolean history;
+
+    @Option(names = "--shrink")
+    boolean shrink;
+
+    @Option(names = "--table")
+    boolean table;
+
+    @Option(names = "--pipelines")
+    boolean pipelines;
+
+    @Option(names = "--outbox")
+    boolean outbox;
+
+    @Option(names = "--transactions")
+    boolean transactions;
+
+    static SimulateRequest parse(String[] words) {
+        return Arguments.parse(
+                        new SimulateRequest(), words, "unknown option, or its value is missing")
+                .complete();
+    }
+
+    private SimulateRequest complete() {
+        if (seeds > Long.MAX_VALUE - options.seed()) {
+            throw new IllegalArgumentException(
+                    "--from and --seeds exceed the largest possible seed");
+        }
+        if (pipelines) {
+            options = options.withPipelines();
+        } else if (outbox) {
+            options = options.withOutTable();
+        } else if (transactions) {
+            options = options.withTransactions();
+        }
+        return this;
+    }
+
+    @Option(names = "--seeds")
+    void setSeeds(String value) {
+        seeds = Arguments.number("--seeds", value, 1, Long.MAX_VALUE);
+    }
+
+    @Option(names = "--threads")
+    void setThreads(String value) {
+        threads = (int) Arguments.number("--threads", value, 1, MAX_THREADS);
+    }
+
+    @Option(names = "--from")
+    void setFrom(String value) {
+        options = options.withSeed(Arguments.number("--from", value, 0, Long.MAX_VALUE));
+    }
+
+    @Option(names = "--millis")
+    void setMillis(String value) {
+        options = options.lasting(Arguments.number("--millis", value, 1, Long.MAX_VALUE));
+    }
+
+    @Option(names = "--nodes")
+    void setNodes(String value) {
+        options = options.withNodes((int) Arguments.number("--nodes", value, 0, 9));
+    }
+
+    @Option(names = "--clients")
+    void setClients(String value) {
+        options = options.withClients((int) Arguments.number("--clients", value, 0, 1_000));
+    }
+
+    @Option(names = "--bug")
+    void setBug(String value) {
+        options = options.withBug(named("--bug", value, PlantedBug.values()));
+    }
+
+    @Option(names = "--without")
+    void setWithout(String value) {
+        for (String kind : value.split(",", -1)) {
+            options = options.without(named("--without", kind, FaultKind.values()));
+        }
+    }
+
+    private static <E extends Enum<E>> E named(String option, String name, E[] all) {
+        for (E one : all) {
+            if (one.name().equals(name)) {
+                return one;
+            }
+        }
+        throw new IllegalArgumentException(option + " does not know " + name);
+    }
+}
