@@ -15,7 +15,6 @@
 
   <properties>
     <errorprone.module>-Xep:FutureReturnValueIgnored:OFF</errorprone.module>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <test.forks>2</test.forks>
   </properties>
@@ -74,13 +73,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
       </plugin>
     </plugins>
   </build>
