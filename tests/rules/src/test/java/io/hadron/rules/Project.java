@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -26,5 +27,18 @@ public final class Project {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** All Java sources of all modules. */
+    public static List<Path> sources() throws IOException {
+        var found = new ArrayList<Path>();
+        for (var module : modules()) {
+            if (Files.exists(module.resolve("src"))) {
+                try (var files = Files.walk(module.resolve("src"))) {
+                    files.filter(path -> path.toString().endsWith(".java")).forEach(found::add);
+                }
+            }
+        }
+        return found;
     }
 }

@@ -7,6 +7,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
+import io.hadron.launch.ReadyLine;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -86,7 +87,7 @@ final class WipedVoters {
         trial.expect(!begun, "two voters without data and one other node accept changes or writes");
         for (Node node : wiped) {
             trial.expect(
-                    node.log().lines().noneMatch(line -> line.startsWith("ready")),
+                    node.log().lines().noneMatch(ReadyLine::matches),
                     node.name() + " serves, although it belongs to no cluster:\n" + node.log());
         }
         trial.note(

@@ -17,7 +17,7 @@ class SourceShapeTest {
 
     @Test
     void noFileIsTooLong() throws IOException {
-        var sources = sources();
+        var sources = Project.sources();
         assertThat(sources).isNotEmpty();
         assertThat(tooLong(sources)).as("files of more than %s lines", MAX_LINES).isEmpty();
     }
@@ -29,19 +29,6 @@ class SourceShapeTest {
                 var count = lines.count();
                 if (count > MAX_LINES) {
                     found.add(source + ": " + count);
-                }
-            }
-        }
-        return found;
-    }
-
-    /** All Java sources of all modules. */
-    private static List<Path> sources() throws IOException {
-        var found = new ArrayList<Path>();
-        for (var module : Project.modules()) {
-            if (Files.exists(module.resolve("src"))) {
-                try (var files = Files.walk(module.resolve("src"))) {
-                    files.filter(path -> path.toString().endsWith(".java")).forEach(found::add);
                 }
             }
         }

@@ -39,6 +39,9 @@ class WallsTest {
                     "simulation",
                     "bench",
                     "harness",
+                    "history",
+                    "fixtures",
+                    "launch",
                     "testkit",
                     "spring",
                     "outbox"
