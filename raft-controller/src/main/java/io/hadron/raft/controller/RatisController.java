@@ -85,7 +85,12 @@ public final class RatisController implements ClusterController, MachineEvents {
         this.addresses = new PeerAddresses(raft.server());
         this.link =
                 new LeaderLink(
-                        raft.server(), raft.view(), raft.properties(), addresses, config.peers());
+                        raft.server(),
+                        raft.view(),
+                        raft.properties(),
+                        raft.parameters(),
+                        addresses,
+                        config.peers());
         installer.use(link, raft.view());
         this.requester = new Requester(link, raft.view());
         this.submitter = new Submitter(requester, config.timing().submitTimeout(), hooks.metrics());

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -34,6 +35,7 @@ public final class RaftHost implements Closeable {
     private final Listen listen;
     private final ControllerDirectory directory;
     private final RaftProperties properties;
+    private final Parameters parameters = PromptRpcType.parameters();
     private final RaftServer server;
     private final RaftView view;
     private volatile @Nullable RaftInside inside;
@@ -58,7 +60,7 @@ public final class RaftHost implements Closeable {
                         .setServerId(self.getId())
                         .setGroup(RaftGroup.valueOf(groupId, self))
                         .setProperties(properties)
-                        .setParameters(PromptRpcType.serverParameters())
+                        .setParameters(parameters)
                         .setOption(RaftStorage.StartupOption.RECOVER)
                         .setStateMachineRegistry(id -> machine)
                         .build();
@@ -81,6 +83,11 @@ public final class RaftHost implements Closeable {
 
     public RaftProperties properties() {
         return properties;
+    }
+
+    /** The server's transport parameters. Connections to other nodes must use them too. */
+    public Parameters parameters() {
+        return parameters;
     }
 
     /**

@@ -31,6 +31,7 @@ public final class LeaderLink implements AutoCloseable {
     private final RaftServer server;
     private final RaftView view;
     private final RaftProperties properties;
+    private final Parameters parameters;
     private final PeerAddresses addresses;
     private final List<RaftPeer> seeds = new ArrayList<>();
     private final Map<RaftPeerId, Remote> remotes = new HashMap<>();
@@ -43,11 +44,13 @@ public final class LeaderLink implements AutoCloseable {
             RaftServer server,
             RaftView view,
             RaftProperties properties,
+            Parameters parameters,
             PeerAddresses addresses,
             Map<NodeId, String> seeds) {
         this.server = server;
         this.view = view;
         this.properties = properties;
+        this.parameters = parameters;
         this.addresses = addresses;
         seeds.forEach((node, address) -> {
             if (!Peers.id(node).equals(server.getId())) {
@@ -164,9 +167,9 @@ public final class LeaderLink implements AutoCloseable {
         return made;
     }
 
-    private static Remote connect(RaftPeer target, RaftProperties properties) {
+    private Remote connect(RaftPeer target, RaftProperties properties) {
         ClientId client = ClientId.randomId();
-        RaftClientRpc rpc = new GrpcFactory(new Parameters()).newRaftClientRpc(client, properties);
+        RaftClientRpc rpc = new GrpcFactory(parameters).newRaftClientRpc(client, properties);
         rpc.addRaftPeers(List.of(target));
         return new Remote(target.getAddress(), client, rpc);
     }

@@ -16,8 +16,10 @@ import org.apache.ratis.server.leader.LogAppender;
  * class by its name.
  */
 public final class PromptRpcType implements RpcType {
-    /** The parameters of a server that uses this transport. */
-    public static Parameters serverParameters() {
+    /**
+     * The parameters of this transport, for a node's server and for the connections that it dials.
+     */
+    public static Parameters parameters() {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters, (server, _) -> SilentConnections.limit(server));
