@@ -1,8 +1,8 @@
 package io.hadron.harness.cluster;
 
+import io.hadron.core.model.DataSize;
 import java.io.File;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -11,7 +11,6 @@ import java.util.Map;
  */
 final class Allowance {
     private static final long MIB = 1L << 20;
-    private static final String UNITS = "KMGT";
 
     /** Defaults of the JVM's code cache, with one and with both compilers. */
     private static final long CODE_OF_ONE_COMPILER = 48 * MIB;
@@ -74,7 +73,7 @@ final class Allowance {
 
     private static long setting(Map<String, String> settings, String name, long mib) {
         String value = settings.get(name);
-        return value == null ? mib * MIB : bytes(value);
+        return value == null ? mib * MIB : DataSize.parse(value).bytes();
     }
 
     /** Returns the value of a JVM flag. If the flag is repeated, the last one counts. */
@@ -82,15 +81,12 @@ final class Allowance {
         return flags.stream()
                 .filter(flag -> flag.startsWith(name))
                 .reduce((_, later) -> later)
-                .map(flag -> bytes(flag.substring(name.length())))
+                .map(flag -> jvmBytes(flag.substring(name.length())))
                 .orElse(otherwise);
     }
 
-    /** Parses a size such as 320m, 640MiB or 1g. */
-    private static long bytes(String text) {
-        String digits = text.replaceAll("\\D", "");
-        String unit = text.replaceAll("[\\d ]", "").toUpperCase(Locale.ROOT);
-        int power = unit.isEmpty() ? 0 : UNITS.indexOf(unit.charAt(0)) + 1;
-        return Long.parseLong(digits) << (10 * power);
+    /** The units of the JVM are powers of 1024: its 320m is 320MiB. */
+    private static long jvmBytes(String text) {
+        return DataSize.parse(text.replaceFirst("(?i)[kmgt]$", "$0iB")).bytes();
     }
 }
