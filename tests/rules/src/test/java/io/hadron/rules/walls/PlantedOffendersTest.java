@@ -16,6 +16,7 @@ import io.hadron.core.partition.planted.PartitionPeer;
 import io.hadron.core.planted.Clocks;
 import io.hadron.core.planted.Sockets;
 import io.hadron.server.api.planted.FramingHandler;
+import io.hadron.server.planted.SideDoor;
 import io.hadron.storage.NosyPort;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,16 @@ class PlantedOffendersTest {
     @ValueSource(strings = {"io.netty..", "org.apache.ratis..", "org.rocksdb.."})
     void librariesStayInside(String library) {
         assertThat(violations(library + " stays inside", NosyClient.class)).isNotEmpty();
+    }
+
+    @Test
+    void oneClassMakesSockets() {
+        assertThat(
+                        String.join(
+                                "\n",
+                                violations("one class makes a node's sockets", SideDoor.class)))
+                .contains(".socket()", ".reference()", ".channel()", ".factory()", ".bootstrap()")
+                .doesNotContain(".allowed(");
     }
 
     @Test

@@ -126,9 +126,7 @@ final class Walls {
                                             "io.hadron.server.peer..",
                                             "io.hadron.server.admin..",
                                             "io.hadron.client.internal..")),
-                            Map.entry(
-                                    "org.snakeyaml..",
-                                    List.of("io.hadron.ddl..", "io.hadron.server.config..")),
+                            Map.entry("org.snakeyaml..", List.of("io.hadron.ddl..")),
                             Map.entry("com.github.luben..", List.of("io.hadron.proto..")),
                             Map.entry("net.jpountz..", List.of("io.hadron.proto..")),
                             Map.entry("org.xerial..", List.of("io.hadron.proto..")),
@@ -171,6 +169,7 @@ final class Walls {
                 module -> rules.put(module + " hides what is below it", portsSeeNothing(module)));
         LIBRARIES.forEach(
                 (library, users) -> rules.put(library + " stays inside", library(library, users)));
+        rules.put("one class makes a node's sockets", oneClassMakesSockets());
         rules.put("packages are null-marked", packagesAreNullMarked());
         rules.put("names say what a class does", namesSayWhat());
         return rules;
@@ -272,6 +271,16 @@ final class Walls {
                 .resideInAPackage(library)
                 .because("a library that stays behind one package can be replaced")
                 .allowEmptyShould(true);
+    }
+
+    static ArchRule oneClassMakesSockets() {
+        return classes()
+                .that()
+                .resideInAnyPackage("io.hadron.server..", "io.hadron.control..")
+                .and()
+                .doNotHaveFullyQualifiedName("io.hadron.server.network.NodePorts")
+                .should(new SocketCondition())
+                .because("a rule for connections, such as encryption, must reach every port");
     }
 
     static ArchRule packagesAreNullMarked() {
