@@ -1,11 +1,13 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.StageSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,18 @@ final class Instance {
         this.keyHash = keyHash;
         this.root = root;
         this.runs = new StageRun[graph.size()];
+    }
+
+    void checkStage(int stage) {
+        Invariant.check(
+                stage >= 0 && stage < runs.length, "instance %d has no stage %d", offset, stage);
+    }
+
+    /** Tells whether this stage is parked; without a stage, whether any is. */
+    boolean isParked(OptionalInt stage) {
+        return stage.isPresent()
+                ? is(stage.getAsInt(), StageRun.State.PARKED)
+                : count(StageRun.State.PARKED) > 0;
     }
 
     boolean is(int stage, StageRun.State state) {

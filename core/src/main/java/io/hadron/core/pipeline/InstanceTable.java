@@ -43,6 +43,11 @@ final class InstanceTable {
         return all.size() - history.size();
     }
 
+    /** Returns the wall time at which the next delay ends, or {@link Long#MAX_VALUE}. */
+    long nextWakeMs() {
+        return delayed.isEmpty() ? Long.MAX_VALUE : delayed.first().timeMs;
+    }
+
     void add(Instance instance) {
         Invariant.check(
                 all.put(instance.offset, instance) == null,

@@ -86,10 +86,6 @@ public final class InstanceView {
         return instance.before == null ? -1 : instance.before.offset;
     }
 
-    public boolean hasParked() {
-        return instance.count(StageRun.State.PARKED) > 0;
-    }
-
     /**
      * Tells whether the stage is ready, running or parked; with {@code parked}, whether it is
      * parked.

@@ -3,12 +3,14 @@ package io.hadron.core.pipeline;
 /**
  * One line of an instance's timeline.
  *
- * @param stage position of the stage; -1 = the whole instance
+ * @param stage position of the stage; {@link #NO_STAGE} = the whole instance
  * @param attempt from 1; for a rerun, the number of the new run
  * @param who the worker, or the client of an operator
  */
 public record Note(
         long atMs, Kind kind, int stage, int attempt, long tookMs, String who, String text) {
+    public static final int NO_STAGE = -1;
+
     /** Replaces the reason of a failure while the heap is full. */
     public static final String NOT_KEPT =
             "the reason was not kept, because open instances fill the node's heap";

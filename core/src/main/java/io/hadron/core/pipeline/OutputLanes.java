@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -78,8 +78,10 @@ final class OutputLanes {
 
     /** Removes the oldest batch of a lane, and returns it. */
     OutputLane.Batch placed(TargetPartition target) {
-        OutputLane lane =
-                Objects.requireNonNull(busy.get(target), "no batch is on its way to the partition");
+        OutputLane lane = busy.get(target);
+        if (lane == null) {
+            throw new InvariantViolation("no batch is on its way to the partition");
+        }
         OutputLane.Batch batch = lane.batches.remove();
         for (Output output : batch.outputs) {
             payloads.release(output.blob());

@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.machine.Invariant;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -42,6 +43,10 @@ final class PayloadTable {
     }
 
     void release(Blob blob) {
+        Invariant.check(
+                blob.span.holders > 0,
+                "a payload of record %d is released twice",
+                blob.logOffset());
         if (--blob.span.holders == 0) {
             spans.remove(blob.span);
         }

@@ -4,6 +4,8 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.TargetPartition;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,15 +73,20 @@ public sealed interface PipelineEntry {
      */
     record Completed(Ref ref, long atMs, long tookMs, List<Out> outputs) implements PipelineEntry {}
 
-    /** An attempt has failed. The next one is due at {@code dueMs}; -1 = the stage is given up. */
+    /** An attempt has failed. The next one is due at {@code dueMs}; 0 = at once. */
     record Failed(Ref ref, long atMs, long tookMs, String reason, long dueMs)
             implements PipelineEntry {}
 
-    /** The oldest batch for a partition is committed there. The offset is -1 if it is not known. */
-    record Placed(TargetPartition target, long baseOffset) implements PipelineEntry {}
+    /** The last attempt has failed. The stage is parked, or the event becomes a dead letter. */
+    record GivenUp(Ref ref, long atMs, long tookMs, String reason) implements PipelineEntry {}
 
-    /** An operator has changed an instance. The stage is -1 for all stages. */
-    record Ordered(Order order, Ref ref, long atMs, String who) implements PipelineEntry {}
+    /** The oldest batch for a partition is committed there. Its offset may be unknown. */
+    record Placed(TargetPartition target, OptionalLong baseOffset) implements PipelineEntry {}
+
+    /** An operator has changed an instance. An order without a stage concerns all stages. */
+    record Ordered(
+            Order order, ObjectId pipeline, long offset, OptionalInt stage, long atMs, String who)
+            implements PipelineEntry {}
 
     enum Order {
         RETRY,

@@ -22,6 +22,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -370,7 +372,14 @@ public final class PipelineMachine {
      * unknown one (-1).
      */
     public void placed(OutputLane lane, long baseOffset) {
-        leading().record.decideLazily(new Placed(lane.target, baseOffset));
+        leading()
+                .record
+                .decideLazily(
+                        new Placed(
+                                lane.target,
+                                baseOffset < 0
+                                        ? OptionalLong.empty()
+                                        : OptionalLong.of(baseOffset)));
     }
 
     /** Tells whether all outputs of a stage are in their streams. */
@@ -412,7 +421,9 @@ public final class PipelineMachine {
                     .decide(
                             new Ordered(
                                     order,
-                                    new Ref(id, offset, index),
+                                    id,
+                                    offset,
+                                    index < 0 ? OptionalInt.empty() : OptionalInt.of(index),
                                     leading().clock.advance(driverMs),
                                     who));
         }

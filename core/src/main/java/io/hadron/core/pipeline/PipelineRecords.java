@@ -9,6 +9,7 @@ import io.hadron.core.pipeline.PipelineEntry.Begun;
 import io.hadron.core.pipeline.PipelineEntry.Completed;
 import io.hadron.core.pipeline.PipelineEntry.Defined;
 import io.hadron.core.pipeline.PipelineEntry.Failed;
+import io.hadron.core.pipeline.PipelineEntry.GivenUp;
 import io.hadron.core.pipeline.PipelineEntry.Moved;
 import io.hadron.core.pipeline.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.PipelineEntry.Out;
@@ -22,6 +23,8 @@ import io.hadron.core.pipeline.PipelineEntry.Woken;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * The log records of pipelines: the byte {@code p}, the size of the payloads as four bytes, the
@@ -32,6 +35,9 @@ public final class PipelineRecords {
     static final int HEAD_BYTES = 5;
 
     private static final byte MARK = 'p';
+
+    /** Stored in place of a time, an offset or a stage that an entry does not have. */
+    private static final int ABSENT = -1;
 
     private PipelineRecords() {}
 
@@ -128,20 +134,18 @@ public final class PipelineRecords {
                             out.writeNumber(output.size());
                         });
             }
-            case Failed e -> {
-                write(out, 8, e.ref(), e.atMs());
-                out.writeNumber(e.tookMs());
-                out.writeText(e.reason());
-                out.writeSigned(e.dueMs());
-            }
+            case Failed e ->
+                    writeFailure(out, e.ref(), e.atMs(), e.tookMs(), e.reason(), e.dueMs());
+            case GivenUp e -> writeFailure(out, e.ref(), e.atMs(), e.tookMs(), e.reason(), ABSENT);
             case Placed e -> {
                 out.writeNumber(9);
                 out.writeTarget(e.target());
-                out.writeSigned(e.baseOffset());
+                out.writeSigned(e.baseOffset().orElse(ABSENT));
             }
             case Ordered e -> {
                 out.writeNumber(10);
-                write(out, Stored.ORDERS.indexOf(e.order()), e.ref(), e.atMs());
+                Ref ref = new Ref(e.pipeline(), e.offset(), e.stage().orElse(ABSENT));
+                write(out, Stored.ORDERS.indexOf(e.order()), ref, e.atMs());
                 out.writeText(e.who());
             }
             case PauseChanged e -> numbers(out, 11, e.pipeline().value(), e.paused() ? 1 : 0);
@@ -150,6 +154,14 @@ public final class PipelineRecords {
             case PipelineEntry.Upgraded e -> numbers(out, 13, e.dueMs(), e.atMs());
             case PipelineEntry.Unmatched e -> numbers(out, 14, e.pipeline().value(), e.count());
         }
+    }
+
+    private static void writeFailure(
+            ByteWriter out, Ref ref, long atMs, long tookMs, String reason, long dueMs) {
+        write(out, 8, ref, atMs);
+        out.writeNumber(tookMs);
+        out.writeText(reason);
+        out.writeSigned(dueMs);
     }
 
     private static void write(ByteWriter out, int type, Ref ref, long atMs) {
@@ -185,20 +197,9 @@ public final class PipelineRecords {
                             in.readNumber(),
                             in.readNumber(),
                             Lists.read(in, () -> new Out(target(in), in.readInt())));
-            case 8 ->
-                    new Failed(
-                            ref(in),
-                            in.readNumber(),
-                            in.readNumber(),
-                            in.readText(),
-                            in.readSigned());
-            case 9 -> new Placed(target(in), in.readSigned());
-            case 10 ->
-                    new Ordered(
-                            Stored.read(in, Stored.ORDERS),
-                            ref(in),
-                            in.readNumber(),
-                            in.readText());
+            case 8 -> readFailure(in);
+            case 9 -> readPlaced(in);
+            case 10 -> readOrdered(in);
             case 11 -> new PauseChanged(in.readObject(), in.readFlag());
             case 12 -> new Moved(in.readObject(), in.readNumber());
             case 15 -> new PipelineEntry.Forgotten(in.readObject(), in.readInt());
@@ -229,6 +230,32 @@ public final class PipelineRecords {
                                         in.readNumber(),
                                         in.readFlag(),
                                         in.readInt())));
+    }
+
+    private static PipelineEntry readFailure(ByteReader in) {
+        Ref ref = ref(in);
+        long atMs = in.readNumber();
+        long tookMs = in.readNumber();
+        String reason = in.readText();
+        long dueMs = in.readSigned();
+        return dueMs < 0
+                ? new GivenUp(ref, atMs, tookMs, reason)
+                : new Failed(ref, atMs, tookMs, reason, dueMs);
+    }
+
+    private static Placed readPlaced(ByteReader in) {
+        TargetPartition target = target(in);
+        long offset = in.readSigned();
+        return new Placed(target, offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset));
+    }
+
+    private static Ordered readOrdered(ByteReader in) {
+        PipelineEntry.Order order = Stored.read(in, Stored.ORDERS);
+        Ref ref = ref(in);
+        OptionalInt stage =
+                ref.stage() == ABSENT ? OptionalInt.empty() : OptionalInt.of(ref.stage());
+        return new Ordered(
+                order, ref.pipeline(), ref.offset(), stage, in.readNumber(), in.readText());
     }
 
     private static Ref ref(ByteReader in) {

@@ -7,6 +7,8 @@ import io.hadron.core.pipeline.PipelineEntry.Begun;
 import io.hadron.core.pipeline.PipelineEntry.Completed;
 import io.hadron.core.pipeline.PipelineEntry.Defined;
 import io.hadron.core.pipeline.PipelineEntry.Failed;
+import io.hadron.core.pipeline.PipelineEntry.Forgotten;
+import io.hadron.core.pipeline.PipelineEntry.GivenUp;
 import io.hadron.core.pipeline.PipelineEntry.Moved;
 import io.hadron.core.pipeline.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.PipelineEntry.PauseChanged;
@@ -14,12 +16,21 @@ import io.hadron.core.pipeline.PipelineEntry.Placed;
 import io.hadron.core.pipeline.PipelineEntry.Removed;
 import io.hadron.core.pipeline.PipelineEntry.Started;
 import io.hadron.core.pipeline.PipelineEntry.Taken;
+import io.hadron.core.pipeline.PipelineEntry.Unmatched;
+import io.hadron.core.pipeline.PipelineEntry.Upgraded;
 import io.hadron.core.pipeline.PipelineEntry.Woken;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The stored state of all pipelines of a partition, built by applying the entries of the log. */
+/**
+ * The stored state of all pipelines of a partition, built by applying the entries of the log.
+ *
+ * <p>A violated invariant stops the partition, so each one must hold for the logs of all released
+ * versions.
+ */
 final class PipelineState {
     final SortedMap<ObjectId, Pipeline> pipelines = new TreeMap<>();
     final PayloadTable payloads = new PayloadTable();
@@ -37,50 +48,31 @@ final class PipelineState {
     /** See {@link PipelineEntry.Upgraded}. */
     boolean upgraded;
 
+    private final StartApplier starts = new StartApplier(payloads);
+    private final AttemptApplier attempts = new AttemptApplier(payloads, outputs);
+
+    boolean isUsed() {
+        return term > 0;
+    }
+
     void apply(PipelineEntry entry) {
         switch (entry) {
-            case Begun e -> {
-                Invariant.check(e.term() >= term, "term went back: %d is below %d", e.term(), term);
-                term = e.term();
-                lastMs = Math.max(lastMs, e.atMs());
-                outputs.begin(e.term(), e.batchBytes());
-            }
-            case Defined e -> {
-                pipelines.computeIfAbsent(
-                        e.pipeline(),
-                        id -> new Pipeline(id, e.name(), e.start(), payloads, outputs));
-                change(
-                        e.pipeline(),
-                        e.atMs(),
-                        pipeline -> {
-                            pipeline.define(new Graph(e.revision(), e.spec()));
-                            pipeline.deadLetter = e.deadLetter();
-                            pipeline.dropUnusedGraphs();
-                        });
-            }
-            case Removed e -> {
-                require(e.pipeline()).releaseAll();
-                pipelines.remove(e.pipeline());
-            }
-            case Started e ->
-                    change(e.pipeline(), e.atMs(), pipeline -> pipeline.started(e, upgraded));
-            case Woken e -> change(e.pipeline(), e.atMs(), pipeline -> pipeline.woken(e));
-            case Taken e -> change(e.ref().pipeline(), e.atMs(), pipeline -> pipeline.taken(e));
-            case Completed e ->
-                    change(e.ref().pipeline(), e.atMs(), pipeline -> pipeline.completed(e));
-            case Failed e -> change(e.ref().pipeline(), e.atMs(), pipeline -> pipeline.failed(e));
-            case Ordered e -> change(e.ref().pipeline(), e.atMs(), pipeline -> pipeline.ordered(e));
+            case Begun e -> begun(e);
+            case Upgraded e -> upgraded(e);
+            case Defined e -> defined(e);
+            case Removed e -> removed(e);
+            case PauseChanged e -> pauseChanged(e);
+            case Started e -> change(e.pipeline(), e.atMs(), p -> starts.started(p, e, upgraded));
+            case Unmatched e -> unmatched(e);
+            case Woken e -> change(e.pipeline(), e.atMs(), p -> starts.woken(p, e));
+            case Taken e -> change(e.ref().pipeline(), e.atMs(), p -> attempts.taken(p, e));
+            case Completed e -> change(e.ref().pipeline(), e.atMs(), p -> attempts.completed(p, e));
+            case Failed e -> change(e.ref().pipeline(), e.atMs(), p -> attempts.failed(p, e));
+            case GivenUp e -> change(e.ref().pipeline(), e.atMs(), p -> attempts.givenUp(p, e));
+            case Ordered e -> change(e.pipeline(), e.atMs(), p -> new OrderApplier(p, e).apply());
             case Placed e -> placed(e);
-            case PauseChanged e -> require(e.pipeline()).paused = e.paused();
             case Moved e -> require(e.pipeline()).moved(e.offset());
-            case PipelineEntry.Forgotten e -> require(e.pipeline()).shortenHistory(e.kept());
-            case PipelineEntry.Upgraded e -> {
-                upgraded = true;
-                for (ObjectId id : pipelines.keySet()) {
-                    change(id, e.atMs(), pipeline -> pipeline.instances.freeKeys(e.dueMs()));
-                }
-            }
-            case PipelineEntry.Unmatched e -> require(e.pipeline()).unmatched += e.count();
+            case Forgotten e -> forgotten(e);
         }
     }
 
@@ -97,14 +89,85 @@ final class PipelineState {
         pipeline.settle(atMs);
     }
 
+    private void begun(Begun entry) {
+        Invariant.check(entry.term() >= term, "term went back: %d is below %d", entry.term(), term);
+        term = entry.term();
+        lastMs = Math.max(lastMs, entry.atMs());
+        outputs.begin(entry.term(), entry.batchBytes());
+    }
+
+    private void upgraded(Upgraded entry) {
+        Invariant.check(isUsed(), "an upgrade before the first term");
+        Invariant.check(!upgraded, "a second upgrade");
+        upgraded = true;
+        for (ObjectId id : pipelines.keySet()) {
+            change(id, entry.atMs(), pipeline -> pipeline.instances.freeKeys(entry.dueMs()));
+        }
+    }
+
+    private void defined(Defined entry) {
+        Invariant.check(isUsed(), "a pipeline before the first term");
+        Invariant.check(
+                isNewer(entry.pipeline(), entry.revision()),
+                "revision %d is not newer than the last one",
+                entry.revision());
+        pipelines.computeIfAbsent(
+                entry.pipeline(), id -> new Pipeline(id, entry.name(), entry.start(), payloads));
+        change(
+                entry.pipeline(),
+                entry.atMs(),
+                pipeline -> {
+                    pipeline.define(new Graph(entry.revision(), entry.spec()));
+                    pipeline.deadLetter = entry.deadLetter();
+                    pipeline.dropUnusedGraphs();
+                });
+    }
+
+    /** Tells whether the pipeline is unknown, or has only older revisions. */
+    boolean isNewer(ObjectId id, long revision) {
+        Pipeline known = pipelines.get(id);
+        return known == null || known.graph().revision() < revision;
+    }
+
+    private void removed(Removed entry) {
+        require(entry.pipeline()).releaseAll();
+        pipelines.remove(entry.pipeline());
+    }
+
+    private void pauseChanged(PauseChanged entry) {
+        Pipeline pipeline = require(entry.pipeline());
+        Invariant.check(
+                pipeline.paused != entry.paused(),
+                "the pause of %s does not change",
+                pipeline.name);
+        pipeline.paused = entry.paused();
+    }
+
+    private void unmatched(Unmatched entry) {
+        // A snapshot of the older version would lose the count.
+        Invariant.check(upgraded, "%d unmatched events before the upgrade", entry.count());
+        Invariant.check(entry.count() > 0, "a count of %d unmatched events", entry.count());
+        require(entry.pipeline()).unmatched += entry.count();
+    }
+
+    private void forgotten(Forgotten entry) {
+        Pipeline pipeline = require(entry.pipeline());
+        int ended = pipeline.instances.history.size();
+        Invariant.check(upgraded, "the history is cut to %d before the upgrade", entry.kept());
+        Invariant.check(entry.kept() < ended, "a history of %d is cut to %d", ended, entry.kept());
+        pipeline.shortenHistory(entry.kept());
+    }
+
     private void placed(Placed entry) {
-        long offset = entry.baseOffset();
-        for (Output output : outputs.placed(entry.target()).outputs) {
-            Pipeline pipeline = pipelines.get(output.ref().pipeline());
+        OptionalLong base = entry.baseOffset();
+        List<Output> batch = outputs.placed(entry.target()).outputs;
+        for (int i = 0; i < batch.size(); i++) {
+            Pipeline pipeline = pipelines.get(batch.get(i).ref().pipeline());
             if (pipeline != null) {
-                pipeline.placed(output, offset);
+                pipeline.placed(
+                        batch.get(i),
+                        base.isPresent() ? base.getAsLong() + i : StageRun.Result.UNKNOWN);
             }
-            offset += offset < 0 ? 0 : 1;
         }
     }
 

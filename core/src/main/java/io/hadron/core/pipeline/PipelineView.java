@@ -75,12 +75,12 @@ public final class PipelineView {
 
     /** Returns the next offset of the input to look at. */
     public long head() {
-        return pipeline.head;
+        return pipeline.input.head;
     }
 
     /** Returns the ranges below the head that are still to be read: the end by the first offset. */
     public SortedMap<Long, Long> undecided() {
-        return Collections.unmodifiableSortedMap(pipeline.undecided);
+        return Collections.unmodifiableSortedMap(pipeline.input.undecided);
     }
 
     /** Returns how many more events may start instances now. */

@@ -95,14 +95,12 @@ final class SnapshotReader {
     }
 
     private void pipeline() {
-        Pipeline pipeline =
-                new Pipeline(
-                        in.readObject(), text(), in.readNumber(), state.payloads, state.outputs);
+        Pipeline pipeline = new Pipeline(in.readObject(), text(), in.readNumber(), state.payloads);
         state.pipelines.put(pipeline.id, pipeline);
         pipeline.paused = in.readFlag();
         pipeline.deadLetter = in.readTarget();
         Arrays.setAll(pipeline.counts, _ -> in.readNumber());
-        Lists.each(in, () -> pipeline.undecided.put(in.readNumber(), in.readNumber()));
+        Lists.each(in, () -> pipeline.input.undecided.put(in.readNumber(), in.readNumber()));
         Lists.each(
                 in, () -> pipeline.define(new Graph(in.readNumber(), PipelineSpecCodec.read(in))));
         for (StageQueue queue : pipeline.stages.values()) {

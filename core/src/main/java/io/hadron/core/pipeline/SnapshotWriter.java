@@ -87,13 +87,13 @@ final class SnapshotWriter {
     private void write(Pipeline pipeline) {
         out.writeNumber(pipeline.id.value());
         text(pipeline.name);
-        out.writeNumber(pipeline.head);
+        out.writeNumber(pipeline.input.head);
         out.writeFlag(pipeline.paused);
         out.writeTarget(pipeline.deadLetter);
         numbers(out, pipeline.counts);
         Lists.write(
                 out,
-                pipeline.undecided.entrySet(),
+                pipeline.input.undecided.entrySet(),
                 range -> numbers(out, range.getKey(), range.getValue()));
         Lists.write(
                 out,

@@ -63,6 +63,10 @@ final class StageRun {
         return instance.graph.stage(stage);
     }
 
+    boolean hasAttemptsLeft() {
+        return attempts < spec().maxAttempts();
+    }
+
     boolean isActive() {
         return state == State.READY || state == State.TAKEN;
     }

@@ -351,7 +351,7 @@ public final class TaskDesk {
         return offer != null;
     }
 
-    static Failed failure(
+    static PipelineEntry failure(
             Ref ref, StageRun run, long tookMs, String reason, long delayMs, long now) {
         long delay =
                 delayMs == BACK_OFF
@@ -362,12 +362,11 @@ public final class TaskDesk {
         if (length > 0 && Character.isHighSurrogate(reason.charAt(length - 1))) {
             length--;
         }
-        return new Failed(
-                ref,
-                now,
-                Math.max(0, tookMs),
-                reason.substring(0, length),
-                last ? -1 : delay == 0 ? 0 : now + delay);
+        String kept = reason.substring(0, length);
+        long took = Math.max(0, tookMs);
+        return last
+                ? new PipelineEntry.GivenUp(ref, now, took, kept)
+                : new Failed(ref, now, took, kept, delay == 0 ? 0 : now + delay);
     }
 
     /**

@@ -1,0 +1,85 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.pipeline.PipelineEntry.Reading;
+import io.hadron.core.pipeline.PipelineEntry.Started;
+import io.hadron.core.pipeline.PipelineEntry.Woken;
+
+/** Applies the entries that start instances and end their delays. */
+final class StartApplier {
+    private final PayloadTable payloads;
+
+    StartApplier(PayloadTable payloads) {
+        this.payloads = payloads;
+    }
+
+    /**
+     * @param upgraded see {@link PipelineEntry.Upgraded}
+     */
+    void started(Pipeline pipeline, Started entry, boolean upgraded) {
+        Invariant.check(
+                entry.reading() == Reading.READ || entry.events().isEmpty(),
+                "events at offset %d, which was not read",
+                entry.from());
+        pipeline.input.pass(entry.from(), entry.to());
+        switch (entry.reading()) {
+            case READ ->
+                    entry.events().forEach(event -> start(pipeline, event, entry.atMs(), upgraded));
+            case UNDECIDED -> pipeline.input.undecided.put(entry.from(), entry.to());
+            case LOST -> pipeline.count(Pipeline.Count.LOST, entry.to() - entry.from());
+        }
+    }
+
+    private void start(Pipeline pipeline, InputEvent event, long atMs, boolean upgraded) {
+        Instance instance =
+                new Instance(
+                        event.offset(),
+                        pipeline.graph(),
+                        event.keyHash(),
+                        payloads.hold(payloads.next(event.size())));
+        instance.startedMs = atMs;
+        instance.hops = event.hops();
+        instance.truncated = event.truncated();
+        instance.timeMs = event.dueMs();
+        instance.phase = Phase.PARKED;
+        instance.graph.users++;
+        pipeline.instances.add(instance);
+        if (!upgraded || event.dueMs() == 0) {
+            pipeline.instances.joinLane(instance);
+        }
+        pipeline.count(Pipeline.Count.STARTED, 1);
+        // Neither case goes to the dead letters: a ring of pipelines could lead the letter back.
+        if (event.truncated()) {
+            parkAtStart(
+                    pipeline, instance, "the event is larger than 1 MiB; it can only be cancelled");
+        } else if (event.hops() >= PipelineLimits.HOPS) {
+            parkAtStart(
+                    pipeline,
+                    instance,
+                    "the event has passed "
+                            + event.hops()
+                            + " pipelines, which may feed each other without end");
+        } else {
+            pipeline.instances.admit(instance);
+        }
+    }
+
+    private static void parkAtStart(Pipeline pipeline, Instance instance, String reason) {
+        for (int stage = 0; stage < instance.runs.length; stage++) {
+            if (instance.canBegin(stage)) {
+                StageRun run = new StageRun(instance, stage, instance.startedMs);
+                instance.runs[stage] = run;
+                pipeline.park(run, instance.startedMs, reason);
+            }
+        }
+    }
+
+    void woken(Pipeline pipeline, Woken entry) {
+        InstanceTable instances = pipeline.instances;
+        Invariant.check(
+                instances.nextWakeMs() <= entry.dueMs(), "no delay ends by %d", entry.dueMs());
+        while (instances.nextWakeMs() <= entry.dueMs()) {
+            instances.wake(instances.delayed.first());
+        }
+    }
+}
