@@ -126,7 +126,7 @@ final class ConsumerSnapshots {
     /** Whether the log since the last snapshot takes long enough to replay for a new one. */
     boolean isDue(Machines machines) {
         long least = log.sizes().snapshotBytes();
-        return machines.pipelines.isUsed()
+        return machines.pipelines.view().isUsed()
                 ? machines.groups.bytesSinceSnapshot() + machines.pipelines.weightSinceSnapshot()
                         > Math.max(least, 2 * bytes)
                 : machines.groups.snapshotDue(least);
@@ -150,9 +150,9 @@ final class ConsumerSnapshots {
         if (taken == null) {
             taken = machines.groups.snapshot();
             takenPipelines =
-                    machines.pipelines.isUsed() ? machines.pipelines.snapshotChunks() : List.of();
+                    machines.pipelines.view().isUsed() ? machines.pipelines.snapshot() : List.of();
             takenNeededFrom = machines.pipelines.neededFrom();
-            bytes = taken.length + machines.pipelines.snapshotBytes();
+            bytes = taken.length + takenPipelines.stream().mapToLong(chunk -> chunk.length).sum();
             takenEnd = atEnd;
         }
     }

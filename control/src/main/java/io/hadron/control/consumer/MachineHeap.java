@@ -38,8 +38,8 @@ final class MachineHeap {
         }
         long held = open / 3 * 2; // the rest is for snapshots
         long history = 0;
-        for (ObjectId id : machines.pipelines().pipelines()) {
-            PipelineView view = Objects.requireNonNull(machines.pipelines().view(id));
+        for (ObjectId id : machines.pipelines().view().ids()) {
+            PipelineView view = Objects.requireNonNull(machines.pipelines().view().pipeline(id));
             open += view.openBytes();
             held += view.heldBytes();
             history += view.historyBytes();
@@ -48,7 +48,7 @@ final class MachineHeap {
         share.set(Use.RESERVED, open - held);
         share.set(Use.HISTORY, history);
         share.set(Use.CACHE, 0);
-        countPipelines(closed ? 0 : machines.pipelines().pipelines().size());
+        countPipelines(closed ? 0 : machines.pipelines().view().ids().size());
     }
 
     private void countPipelines(int count) {

@@ -42,9 +42,9 @@ public final class PartitionBacklog {
         }
         PipelineTerm term = controller.pipelines();
         if (term != null) {
-            for (ObjectId id : term.machine().pipelines()) {
+            for (ObjectId id : term.view().ids()) {
                 all.add(
-                        of(Objects.requireNonNull(term.machine().view(id)))
+                        of(Objects.requireNonNull(term.view().pipeline(id)))
                                 .setObject(id.value())
                                 .addPartitions(index)
                                 .build());

@@ -22,9 +22,11 @@ record ReadersAhead(Set<ObjectId> groups, List<ObjectId> pipelines) {
         groups.removeIf(id -> Objects.requireNonNull(journal.machine().report(id)).head() <= end);
         return new ReadersAhead(
                 groups,
-                journal.pipelines().pipelines().stream()
+                journal.pipelines().view().ids().stream()
                         .filter(id ->
-                                Objects.requireNonNull(journal.pipelines().view(id)).head() > end)
+                                Objects.requireNonNull(journal.pipelines().view().pipeline(id))
+                                                .head()
+                                        > end)
                         .toList());
     }
 

@@ -38,8 +38,8 @@ public final class TrimWarnings {
         }
         PipelineTerm term = controller.pipelines();
         if (term != null) {
-            for (ObjectId id : term.machine().pipelines()) {
-                PipelineView view = Objects.requireNonNull(term.machine().view(id));
+            for (ObjectId id : term.view().ids()) {
+                PipelineView view = Objects.requireNonNull(term.view().pipeline(id));
                 if (view.head() < lowMark) {
                     warnings.add(
                             place

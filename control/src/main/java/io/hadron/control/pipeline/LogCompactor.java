@@ -1,6 +1,7 @@
 package io.hadron.control.pipeline;
 
-import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PayloadMove;
+import io.hadron.core.pipeline.PipelineInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -16,7 +17,7 @@ final class LogCompactor {
     private static final long ROUND_MS = 1_000;
 
     private final PipelineWriter writer;
-    private final Deque<PipelineMachine.Move> moves = new ArrayDeque<>();
+    private final Deque<PayloadMove> moves = new ArrayDeque<>();
     private boolean busy;
     private long checkedEnd;
 
@@ -34,10 +35,7 @@ final class LogCompactor {
 
     private void begin() {
         checkedEnd = writer.log.committedEnd();
-        writer
-                .machine
-                .toMove(SLACK * writer.log.sizes().snapshotBytes(), INSTANCES_PER_ROUND)
-                .stream()
+        writer.view.toMove(SLACK * writer.log.sizes().snapshotBytes(), INSTANCES_PER_ROUND).stream()
                 .filter(move ->
                         move.blobs().stream()
                                 .allMatch(blob ->
@@ -47,7 +45,7 @@ final class LogCompactor {
     }
 
     private void next() {
-        PipelineMachine.Move move = moves.poll();
+        PayloadMove move = moves.poll();
         busy = move != null;
         if (move != null) {
             writer.payloads.load(
@@ -55,7 +53,9 @@ final class LogCompactor {
                     loaded ->
                             writer.change(() -> {
                                 if (loaded.failure() == null) {
-                                    writer.machine.move(move, loaded.payloads());
+                                    writer.step(
+                                            new PipelineInput.MovePayloads(
+                                                    move, loaded.payloads()));
                                     writer.limit();
                                 }
                                 writer.shard.execute(() -> writer.change(this::next));

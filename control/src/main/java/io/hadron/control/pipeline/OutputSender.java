@@ -11,6 +11,7 @@ import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.pipeline.Output;
 import io.hadron.core.pipeline.OutputLane;
+import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.wire.Failure;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +56,7 @@ final class OutputSender {
         final boolean oldest;
 
         boolean placed;
-        long baseOffset;
+        OptionalLong baseOffset = OptionalLong.empty();
 
         Flight(Way way, OutputLane.Batch batch) {
             this.way = way;
@@ -69,7 +71,8 @@ final class OutputSender {
 
         @Override
         public void acked(long offset, long term, boolean duplicate) {
-            answer(() -> way.placed(this, offset));
+            OptionalLong known = offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
+            answer(() -> way.placed(this, known));
         }
 
         @Override
@@ -124,7 +127,7 @@ final class OutputSender {
                             writer.partition.place(),
                             next.outputs().size(),
                             lane.stream());
-                    placed(flight, -1);
+                    placed(flight, OptionalLong.empty());
                 } else {
                     waits = true;
                     writer.payloads.load(
@@ -192,11 +195,12 @@ final class OutputSender {
                                     () -> {}));
         }
 
-        void placed(Flight flight, long baseOffset) {
+        void placed(Flight flight, OptionalLong baseOffset) {
             flight.placed = true;
             flight.baseOffset = baseOffset;
             while (!flights.isEmpty() && flights.element().placed) {
-                writer.machine.placed(lane, flights.remove().baseOffset);
+                writer.step(
+                        new PipelineInput.BatchPlaced(lane.target(), flights.remove().baseOffset));
                 if (failures >= TELL_AFTER) {
                     LOG.info(
                             "{}: writing outputs to {} works again",
@@ -240,7 +244,7 @@ final class OutputSender {
     /** Sends the batches that are committed. */
     void run() {
         ways.keySet().removeIf(lane -> lane.batches().isEmpty());
-        for (OutputLane lane : writer.machine.lanes()) {
+        for (OutputLane lane : writer.view.lanes()) {
             ways.computeIfAbsent(lane, Way::new).sendMore();
         }
     }

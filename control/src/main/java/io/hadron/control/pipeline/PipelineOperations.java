@@ -10,8 +10,11 @@ import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.InstanceView;
 import io.hadron.core.pipeline.Phase;
 import io.hadron.core.pipeline.PipelineEntry.Order;
+import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineInput.OrderGiven;
 import io.hadron.core.pipeline.PipelineLimits;
-import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PipelineOutcome;
+import io.hadron.core.pipeline.PipelineOutcome.Refusal;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
@@ -44,12 +47,10 @@ public final class PipelineOperations {
     private static final int ORDERS_PER_REQUEST = 2_000;
 
     private final PipelineWriter writer;
-    private final PipelineMachine machine;
     private final Function<ObjectId, @Nullable String> problems;
 
     PipelineOperations(PipelineWriter writer, Function<ObjectId, @Nullable String> problems) {
         this.writer = writer;
-        this.machine = writer.machine;
         this.problems = problems;
     }
 
@@ -58,7 +59,7 @@ public final class PipelineOperations {
         PipelineView view =
                 writer.isEnded() || at.getPipeline() < 1
                         ? null
-                        : machine.view(new ObjectId(at.getPipeline()));
+                        : writer.view.pipeline(new ObjectId(at.getPipeline()));
         return view != null && view.graph().revision() >= at.getRevision()
                 ? null
                 : Failures.of(
@@ -76,13 +77,14 @@ public final class PipelineOperations {
             return;
         }
         ObjectId id = new ObjectId(at.getPipeline());
-        if (!writer.change(() -> action.accept(id, Objects.requireNonNull(machine.view(id))))) {
+        if (!writer.change(
+                () -> action.accept(id, Objects.requireNonNull(writer.view.pipeline(id))))) {
             reply.fail(PipelineTerm.lost(writer));
         }
     }
 
     private void afterCommit(Reply<?> reply, Runnable answer) {
-        machine.hurry();
+        writer.hurry();
         writer.afterCommit(answer, () -> reply.fail(PipelineTerm.lost(writer)));
     }
 
@@ -101,11 +103,11 @@ public final class PipelineOperations {
     /** Returns the figures of all pipelines by name, including entries that are not committed. */
     public Map<String, PipelineFigures> sample() {
         Map<String, PipelineFigures> all = new TreeMap<>();
-        for (ObjectId id : writer.isEnded() ? Set.<ObjectId>of() : machine.pipelines()) {
-            PipelineView view = Objects.requireNonNull(machine.view(id));
+        for (ObjectId id : writer.isEnded() ? Set.<ObjectId>of() : writer.view.ids()) {
+            PipelineView view = Objects.requireNonNull(writer.view.pipeline(id));
             all.put(view.name(), figures(id, view));
         }
-        writer.queueFlush(); // looking at the stages may have made tasks due
+        writer.queueFlush(); // the ends of back-offs may have made tasks due
         return all;
     }
 
@@ -119,7 +121,9 @@ public final class PipelineOperations {
                 view.undecided().entrySet().stream()
                         .mapToLong(range -> range.getValue() - range.getKey())
                         .sum();
-        return PipelineWire.figures(view, writer.nowMs())
+        long now = writer.nowMs();
+        writer.step(new PipelineInput.EndBackOffs(id, now));
+        return PipelineWire.figures(view, now)
                 .setLag(Math.max(0, lag))
                 .setProblem(Objects.requireNonNullElse(problems.apply(id), ""))
                 .build();
@@ -201,8 +205,8 @@ public final class PipelineOperations {
                     Failure refusal =
                             switch (request.getOrder()) {
                                 case ORDER_PAUSE, ORDER_RESUME -> {
-                                    machine.pause(
-                                            id, request.getOrder() == PipelineOrder.ORDER_PAUSE);
+                                    boolean pause = request.getOrder() == PipelineOrder.ORDER_PAUSE;
+                                    writer.step(new PipelineInput.SetPaused(id, pause));
                                     yield null;
                                 }
                                 case ORDER_RETRY ->
@@ -240,8 +244,7 @@ public final class PipelineOperations {
                     view.instances(request.getOffset(), true).limit(ORDERS_PER_REQUEST).toList();
             for (InstanceView instance : parked) {
                 if ((stage.isEmpty() || instance.isAt(stage, true))
-                        && machine.order(order, id, instance.offset(), stage, who, writer.nowMs())
-                                == null) {
+                        && give(new OrderGiven(order, id, instance.offset(), stage, who)) == null) {
                     response.setChanged(response.getChanged() + 1);
                 }
             }
@@ -256,10 +259,8 @@ public final class PipelineOperations {
                         && (order == Order.RERUN
                                 ? instance.run() != request.getRun()
                                 : order == Order.CANCEL && instance.phase() == Phase.CANCELLED);
-        PipelineMachine.Refusal refusal =
-                repeated
-                        ? null
-                        : machine.order(order, id, request.getOffset(), stage, who, writer.nowMs());
+        Refusal refusal =
+                repeated ? null : give(new OrderGiven(order, id, request.getOffset(), stage, who));
         response.setChanged(repeated || refusal != null ? 0 : 1);
         return refusal == null
                 ? null
@@ -273,8 +274,14 @@ public final class PipelineOperations {
                         stage);
     }
 
-    private static @Nullable Failure failure(
-            PipelineMachine.Refusal refusal, String instance, String stage) {
+    /** Returns null, or why the instance was left as it is. */
+    private @Nullable Refusal give(OrderGiven order) {
+        return writer.step(order) instanceof PipelineOutcome.Refused(Refusal reason)
+                ? reason
+                : null;
+    }
+
+    private static @Nullable Failure failure(Refusal refusal, String instance, String stage) {
         return switch (refusal) {
             case UNKNOWN_INSTANCE ->
                     Failures.of(ErrorCode.UNKNOWN_INSTANCE, "there is no instance " + instance);

@@ -14,7 +14,11 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.PipelineEffect;
+import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PipelineOutcome;
+import io.hadron.core.pipeline.PipelinesView;
 import io.hadron.core.pipeline.Task;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
@@ -29,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The leader of the pipelines of one partition, for one term. Shard thread only. */
 public final class PipelineTerm {
-    private static final int BATCH_BYTES = 256 << 10;
     private static final int TASKS_PER_TURN = 4_096;
 
     private final PipelineWriter writer;
@@ -54,7 +56,7 @@ public final class PipelineTerm {
 
     /** Tells whether the partition has, or has had, a pipeline. */
     public static boolean isNeeded(PipelineLog journal, StreamController partition) {
-        return journal.pipelines().isUsed() || !defined(partition).isEmpty();
+        return journal.pipelines().view().isUsed() || !defined(partition).isEmpty();
     }
 
     private static List<PipelineInfo> defined(StreamController partition) {
@@ -75,17 +77,30 @@ public final class PipelineTerm {
             PipelineServices services,
             Consumer<RuntimeException> onDefect) {
         this.partition = partition;
-        this.writer = new PipelineWriter(journal, partition, services, onDefect, this::flush);
-        this.machine = writer.machine;
-        machine.lead(
-                writer.log.term(),
-                Math.min(BATCH_BYTES, partition.maxBatchBytes() / 2),
-                writer.nowMs());
+        this.writer = new PipelineWriter(journal, partition, services, onDefect, new Effects());
+        this.machine = journal.pipelines();
         this.reports = new TaskReports(writer);
         this.outputs = new OutputSender(writer, reports::outputsPlaced);
         this.compactor = new LogCompactor(writer);
         this.deadline = new MachineDeadline(writer.shard, services.clock(), writer::queueFlush);
         this.operations = new PipelineOperations(writer, this::problem);
+    }
+
+    private final class Effects implements PipelineWriter.Performer {
+        @Override
+        public void perform(PipelineEffect effect) {
+            switch (effect) {
+                case PipelineEffect.SendTasks(List<Task> tasks) ->
+                        writer.afterCommit(() -> send(tasks), () -> {});
+                case PipelineEffect.OfferAgain _ -> writer.shard.execute(writer::queueFlush);
+                case PipelineEffect.DismissWorkers(ObjectId id, String name) -> dismiss(id, name);
+            }
+        }
+
+        @Override
+        public void flush() {
+            endTurn();
+        }
     }
 
     // ------------------------------------------------------------------ schema
@@ -94,24 +109,19 @@ public final class PipelineTerm {
     public void configure() {
         boolean _ =
                 writer.change(() -> {
-                    for (ObjectId known : List.copyOf(machine.pipelines())) {
+                    for (ObjectId known : List.copyOf(writer.view.ids())) {
                         if (writer.metadata().pipeline(known) == null) {
-                            remove(known);
+                            pumps.remove(known);
+                            writer.step(new PipelineInput.Remove(known));
                         }
                     }
                     defined(partition).forEach(this::configure);
                 });
     }
 
-    private void remove(ObjectId id) {
+    private void dismiss(ObjectId id, String name) {
         Failure deleted =
-                Failures.of(
-                        ErrorCode.UNKNOWN_PIPELINE,
-                        "the pipeline "
-                                + Objects.requireNonNull(machine.view(id)).name()
-                                + " was deleted");
-        machine.remove(id);
-        pumps.remove(id);
+                Failures.of(ErrorCode.UNKNOWN_PIPELINE, "the pipeline " + name + " was deleted");
         for (WorkerChannel channel : List.copyOf(channels.values())) {
             if (channel.worker.pipeline().equals(id)) {
                 close(channel);
@@ -124,7 +134,8 @@ public final class PipelineTerm {
         long low = partition.log().lowMark();
         // A partition that was added later is read from its first record. All ids come from one
         // counter.
-        if (machine.view(info.id()) != null || partition.log().group() > info.id().value()) {
+        if (writer.view.pipeline(info.id()) != null
+                || partition.log().group() > info.id().value()) {
             define(info.id(), low);
             return;
         }
@@ -147,15 +158,13 @@ public final class PipelineTerm {
             ObjectName letters = info.spec().deadLetter();
             SchemaObject.StreamInfo stream =
                     letters == null ? null : view.stream(info.name().sibling(letters));
-            machine.define(
-                    info,
+            TargetPartition target =
                     stream == null
                             ? null
                             : new TargetPartition(
                                     stream.id(),
-                                    partition.place().index() % stream.spec().partitions()),
-                    start,
-                    writer.nowMs());
+                                    partition.place().index() % stream.spec().partitions());
+            writer.step(new PipelineInput.Define(info, target, start));
             pumps.computeIfAbsent(id, _ -> new StartPump(id, writer));
         }
     }
@@ -169,25 +178,24 @@ public final class PipelineTerm {
     public @Nullable WorkerChannel open(
             Feed<StageOpened, TaskPush> feed, StageOpenRequest request) {
         Failure refusal = operations.refusal(request.getAt());
-        Worker worker =
-                refusal != null
-                        ? null
-                        : machine.desk()
-                                .join(
-                                        new ObjectId(request.getAt().getPipeline()),
-                                        request.getStage(),
-                                        request.getWorker(),
-                                        request.getWindow());
-        if (worker == null) {
+        if (refusal != null) {
+            feed.end(refusal);
+            return null;
+        }
+        PipelineInput join =
+                new PipelineInput.WorkerJoined(
+                        new ObjectId(request.getAt().getPipeline()),
+                        request.getStage(),
+                        request.getWorker(),
+                        request.getWindow());
+        if (!(writer.step(join) instanceof PipelineOutcome.Joined(Worker worker))) {
             feed.end(
-                    refusal != null
-                            ? refusal
-                            : Failures.of(
-                                    ErrorCode.UNKNOWN_STAGE,
-                                    "no instance on "
-                                            + partition.place()
-                                            + " has the stage "
-                                            + Names.quoted(request.getStage())));
+                    Failures.of(
+                            ErrorCode.UNKNOWN_STAGE,
+                            "no instance on "
+                                    + partition.place()
+                                    + " has the stage "
+                                    + Names.quoted(request.getStage())));
             return null;
         }
         WorkerChannel opened = new WorkerChannel(worker, feed, writer);
@@ -218,7 +226,8 @@ public final class PipelineTerm {
     public void close(WorkerChannel channel) {
         channel.close();
         if (channels.remove(channel.worker) != null) {
-            boolean _ = writer.change(() -> machine.desk().leave(channel.worker, writer.nowMs()));
+            boolean _ =
+                    writer.change(() -> writer.step(new PipelineInput.WorkerLeft(channel.worker)));
         }
     }
 
@@ -238,22 +247,13 @@ public final class PipelineTerm {
         writer.queueFlush();
     }
 
-    private void flush() {
-        long now = writer.nowMs();
+    private void endTurn() {
         if (writer.metadata().featureLevel() >= FeatureLevel.PIPELINE_DELAYS) {
-            machine.upgrade(now);
+            writer.step(new PipelineInput.Upgrade());
         }
-        machine.desk().expire(now);
-        machine.wallAhead(writer.services.clock().wallAheadMs());
-        machine.wake(now);
+        writer.step(new PipelineInput.TimePassed(writer.services.clock().wallAheadMs()));
         pumps.values().forEach(StartPump::run);
-        List<Task> tasks = machine.desk().offer(TASKS_PER_TURN, now);
-        if (!tasks.isEmpty()) {
-            writer.afterCommit(() -> send(tasks), () -> {});
-            if (machine.desk().hasMore()) {
-                writer.shard.execute(writer::queueFlush);
-            }
-        }
+        writer.step(new PipelineInput.OfferTasks(TASKS_PER_TURN));
         outputs.run();
         channels.values().forEach(WorkerChannel::send);
         writer.write();
@@ -276,7 +276,7 @@ public final class PipelineTerm {
     public void committed(long end) {
         writer.committed(end);
         compactor.logGrew();
-        if (machine.hasOutputs()) {
+        if (writer.view.hasOutputs()) {
             writer.queueFlush();
         }
     }
@@ -304,7 +304,11 @@ public final class PipelineTerm {
         return operations;
     }
 
-    /** The machine, for reading only. */
+    public PipelinesView view() {
+        return writer.view;
+    }
+
+    /** For tests that plant decisions. The effects of their steps are not performed. */
     public PipelineMachine machine() {
         return machine;
     }

@@ -39,7 +39,7 @@ final class PipelineWire {
                         .setLost(counts.lost())
                         .setUnmatched(view.unmatched())
                         .setUnplaced(view.unplaced());
-        for (PipelineView.Stage stage : view.stages(nowMs)) {
+        for (PipelineView.Stage stage : view.stages()) {
             figures.addStages(
                     StageFigures.newBuilder()
                             .setName(stage.name())

@@ -5,7 +5,13 @@ import io.hadron.control.shard.PendingEffects;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.pipeline.OpenRecord;
+import io.hadron.core.pipeline.PipelineEffect;
+import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PipelineOutcome;
+import io.hadron.core.pipeline.PipelineStep;
+import io.hadron.core.pipeline.PipelinesView;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
@@ -16,6 +22,7 @@ import java.util.function.Consumer;
  */
 final class PipelineWriter {
     private static final int RECORD_BYTES = 256 << 10;
+    private static final int BATCH_BYTES = 256 << 10;
 
     /**
      * Entries that nothing waits for stay in memory for this long, so that they share a later
@@ -23,7 +30,7 @@ final class PipelineWriter {
      */
     private static final long HOLD_MS = 5;
 
-    final PipelineMachine machine;
+    final PipelinesView view;
     final StreamController partition;
     final PipelineServices services;
     final PayloadCache payloads;
@@ -32,7 +39,9 @@ final class PipelineWriter {
 
     private final PipelineLog journal;
     private final Consumer<RuntimeException> onDefect;
-    private final Runnable flush;
+    private final PipelineMachine machine;
+    private final OpenRecord open;
+    private final Performer performer;
     private final PendingEffects pending = new PendingEffects();
     private boolean flushQueued;
     private boolean holding;
@@ -41,15 +50,22 @@ final class PipelineWriter {
     /** The end of the last record of this machine. */
     private long writtenEnd;
 
-    /**
-     * @param flush runs at the end of each turn in which {@link #queueFlush} was called
-     */
+    /** Carries out the decisions of the machine. */
+    interface Performer {
+        /** Gets an effect as soon as it is decided. */
+        void perform(PipelineEffect effect);
+
+        /** Runs at the end of each turn in which {@link #queueFlush} was called. */
+        void flush();
+    }
+
+    /** Lets the machine lead. */
     PipelineWriter(
             PipelineLog journal,
             StreamController partition,
             PipelineServices services,
             Consumer<RuntimeException> onDefect,
-            Runnable flush) {
+            Performer performer) {
         this.journal = journal;
         this.machine = journal.pipelines();
         this.partition = partition;
@@ -58,8 +74,25 @@ final class PipelineWriter {
         this.shard = partition.shard();
         this.payloads = new PayloadCache(log, services.reader(), services.memory());
         this.onDefect = onDefect;
-        this.flush = flush;
+        this.performer = performer;
         this.writtenEnd = log.endOffset();
+        this.view = machine.view();
+        int batchBytes = Math.min(BATCH_BYTES, partition.maxBatchBytes() / 2);
+        this.open = machine.lead(log.term(), batchBytes, nowMs());
+    }
+
+    /** Gives the machine an input, and passes its effects on. */
+    PipelineOutcome step(PipelineInput input) {
+        PipelineStep step = machine.step(input, nowMs());
+        for (PipelineEffect effect : step.effects()) {
+            performer.perform(effect);
+        }
+        return step.outcome();
+    }
+
+    /** Makes {@link #afterCommit} wait for all entries so far. */
+    void hurry() {
+        open.hurry();
     }
 
     long nowMs() {
@@ -103,7 +136,7 @@ final class PipelineWriter {
             flushQueued = true;
             shard.atTurnEnd(() -> {
                 flushQueued = false;
-                boolean _ = guard(flush);
+                boolean _ = guard(performer::flush);
             });
         }
     }
@@ -131,15 +164,15 @@ final class PipelineWriter {
 
     /** Appends the open record if it is large. */
     void limit() {
-        if (machine.openBytes() >= RECORD_BYTES) {
+        if (open.bytes() >= RECORD_BYTES) {
             appendAll();
         }
     }
 
     void appendAll() {
-        if (machine.openBytes() > 0) {
+        if (open.bytes() > 0) {
             long offset = log.endOffset();
-            byte[] record = machine.seal(offset);
+            byte[] record = open.seal(offset);
             payloads.put(offset, ByteBuffer.wrap(record));
             journal.appendRecord(record, nowMs());
             writtenEnd = log.endOffset();
@@ -148,15 +181,15 @@ final class PipelineWriter {
 
     /** Ends a turn: appends the open record unless it can wait. */
     void write() {
-        if (machine.isUrgent()) {
+        if (open.isUrgent()) {
             appendAll();
-        } else if (machine.openBytes() > 0 && !holding) {
+        } else if (open.bytes() > 0 && !holding) {
             holding = true;
             later(
                     HOLD_MS,
                     () -> {
                         holding = false;
-                        machine.hurry();
+                        open.hurry();
                     });
         }
         pending.gate(writtenEnd);

@@ -9,7 +9,7 @@ import io.hadron.core.model.Ordering;
 import io.hadron.core.model.TypePattern;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.pipeline.InputEvent;
-import io.hadron.core.pipeline.PipelineEntry.Reading;
+import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.RecordView;
@@ -75,7 +75,7 @@ final class StartPump {
 
     /** Returns why the input cannot be read, or null. */
     @Nullable String problem() {
-        PipelineView view = writer.machine.view(id);
+        PipelineView view = writer.view.pipeline(id);
         return problem == null && view != null && isHeld(view)
                 ? "events wait in the stream, because open instances fill their part of the node's heap."
                         + " Start workers, retry or cancel parked instances, or raise HADRON_HEAP"
@@ -104,11 +104,11 @@ final class StartPump {
     }
 
     void run() {
-        PipelineView view = writer.machine.view(id);
+        PipelineView view = writer.view.pipeline(id);
         if (view == null || busy || !partition.isServing()) {
             return;
         }
-        writer.machine.forget(id, view.historyWithin(part(HISTORY_SHARE)));
+        writer.step(new PipelineInput.ShortenHistory(id, view.historyWithin(part(HISTORY_SHARE))));
         if (view.graph().revision() != revision) {
             revision = view.graph().revision();
             triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();
@@ -139,12 +139,11 @@ final class StartPump {
             bytes.add(next.bytes());
         }
         long end = found.isEmpty() ? to : found.element().event().offset();
-        writer.machine.start(id, from, end, Reading.READ, events, bytes, writer.nowMs());
         long passed = 0;
         for (; !unmatched.isEmpty() && unmatched.element() < end; unmatched.remove()) {
             passed++;
         }
-        writer.machine.unmatched(id, passed);
+        writer.step(new PipelineInput.RangeRead(id, from, end, events, bytes, passed));
         from = end;
         writer.limit();
         again();
@@ -152,7 +151,7 @@ final class StartPump {
 
     /** Goes on in another turn, if there may be more to do. Other work of the shard comes first. */
     private void again() {
-        PipelineView view = writer.machine.view(id);
+        PipelineView view = writer.view.pipeline(id);
         if (view != null
                 && room(view) > 0
                 && (from < to
@@ -176,14 +175,14 @@ final class StartPump {
                         partition.log().committedEnd(), partition.visible().headLimit(head, keyed));
         Intent open = head < end ? partition.intents().undecidedAt(head) : null;
         if (open != null) {
-            pass(head, open.to(), Reading.UNDECIDED);
+            pass(new PipelineInput.RangeUndecided(id, head, open.to()));
         } else if (head < end) {
             read(head, Math.min(end, partition.intents().decidedEnd(head)));
         }
     }
 
-    private void pass(long first, long end, Reading reading) {
-        writer.machine.start(id, first, end, reading, List.of(), List.of(), writer.nowMs());
+    private void pass(PipelineInput range) {
+        writer.step(range);
         again();
     }
 
@@ -203,7 +202,7 @@ final class StartPump {
     }
 
     private void arrived(long first, long end, ReadResult result) {
-        PipelineView view = writer.machine.view(id);
+        PipelineView view = writer.view.pipeline(id);
         if (view == null || !partition.isServing()) {
             return;
         }
@@ -220,7 +219,7 @@ final class StartPump {
                     lostEnd - 1,
                     partition.place(),
                     view.name());
-            pass(first, lostEnd, Reading.LOST);
+            pass(new PipelineInput.RangeLost(id, first, lostEnd));
         } else if (result instanceof ReadResult.Batches(List<StoredBatch> batches)
                 && !batches.isEmpty()) {
             scan(first, end, batches);

@@ -9,8 +9,11 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.InputEvent;
 import io.hadron.core.pipeline.Note;
 import io.hadron.core.pipeline.PipelineEntry;
+import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineLimits;
-import io.hadron.core.pipeline.TaskDesk;
+import io.hadron.core.pipeline.PipelineOutcome;
+import io.hadron.core.pipeline.PipelinesView;
+import io.hadron.core.pipeline.Retry;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.KeyHash;
@@ -41,8 +44,9 @@ final class TaskReports {
      */
     private static final long PATIENCE_MS = 2_000;
 
+    private static final Retry BACK_OFF = new Retry.AfterBackOff();
+
     private final PipelineWriter writer;
-    private final TaskDesk desk;
     private final List<Awaited> awaited = new ArrayList<>();
 
     private record Completion(PipelineEntry.Ref ref, List<TargetPartition> targets) {}
@@ -65,7 +69,6 @@ final class TaskReports {
 
     TaskReports(PipelineWriter writer) {
         this.writer = writer;
-        this.desk = writer.machine.desk();
     }
 
     /**
@@ -79,7 +82,7 @@ final class TaskReports {
         TaskReportResponse.Builder response = TaskReportResponse.newBuilder();
         List<Completion> completions = new ArrayList<>();
         if (request.getDrain()) {
-            desk.drain(from.worker);
+            writer.step(new PipelineInput.WorkerDraining(from.worker));
         }
         int first = 0;
         for (int i = 0; i < request.getReportsCount(); i++) {
@@ -131,7 +134,7 @@ final class TaskReports {
         awaited.removeIf(each -> {
             boolean placed =
                     each.completions.stream()
-                            .allMatch(done -> writer.machine.isPlaced(done.ref, done.targets));
+                            .allMatch(done -> writer.view.isPlaced(done.ref, done.targets));
             if (placed) {
                 each.answer.run();
             }
@@ -145,29 +148,19 @@ final class TaskReports {
             List<ReportedOutput> outputs,
             List<Completion> completions) {
         long token = report.getToken();
-        long now = writer.nowMs();
         // Above 2^63 the unsigned number is negative here.
         long delayMs = report.getDelayMs() < 0 ? Long.MAX_VALUE : report.getDelayMs();
         boolean live =
                 switch (report.getKind()) {
-                    case TASK_TAKE -> desk.take(worker, token, now);
-                    case TASK_TAKE_DURABLY -> {
-                        boolean taken = desk.permit(worker, token, now);
-                        writer.machine.hurry();
-                        yield taken;
+                    case TASK_TAKE -> accepts(new PipelineInput.Take(worker, token));
+                    case TASK_TAKE_DURABLY -> accepts(new PipelineInput.TakeDurably(worker, token));
+                    case TASK_EXTEND -> accepts(new PipelineInput.Extend(worker, token, delayMs));
+                    case TASK_RETRY -> {
+                        Retry retry = report.hasDelayMs() ? new Retry.After(delayMs) : BACK_OFF;
+                        yield fail(worker, report, report.getReason(), retry);
                     }
-                    case TASK_EXTEND -> desk.extend(worker, token, delayMs, now);
-                    case TASK_RETRY ->
-                            fail(
-                                    worker,
-                                    report,
-                                    report.getReason(),
-                                    report.hasDelayMs() ? delayMs : TaskDesk.BACK_OFF);
-                    case TASK_REJECT -> fail(worker, report, report.getReason(), TaskDesk.GIVE_UP);
-                    case TASK_RETURN -> {
-                        desk.giveBack(worker, token);
-                        yield true;
-                    }
+                    case TASK_REJECT -> fail(worker, report, report.getReason(), new Retry.Never());
+                    case TASK_RETURN -> accepts(new PipelineInput.GiveBack(worker, token));
                     case TASK_COMPLETE, TASK_KIND_MISSING, UNRECOGNIZED -> false;
                 };
         if (report.getKind() == TaskReportKind.TASK_COMPLETE) {
@@ -175,7 +168,7 @@ final class TaskReports {
                 live = complete(worker, report, outputs, completions);
             } catch (Refused e) {
                 String reason = String.valueOf(e.getMessage());
-                boolean _ = fail(worker, report, reason + " [" + e.code + "]", TaskDesk.BACK_OFF);
+                boolean _ = fail(worker, report, reason + " [" + e.code + "]", BACK_OFF);
                 return Failures.of(e.code, reason);
             }
         }
@@ -186,15 +179,16 @@ final class TaskReports {
                         "the task is no longer with this worker: its time was over, it was cancelled, or another worker has it");
     }
 
-    private boolean fail(Worker worker, TaskReport report, String reason, long delayMs) {
+    private boolean accepts(PipelineInput input) {
+        return writer.step(input) instanceof PipelineOutcome.Accepted;
+    }
+
+    private boolean fail(Worker worker, TaskReport report, String reason, Retry retry) {
+        String kept = writer.partition.heap().isBacklogOutgrown() ? Note.NOT_KEPT : reason;
         boolean live =
-                desk.fail(
-                        worker,
-                        report.getToken(),
-                        report.getTookMs(),
-                        writer.partition.heap().isBacklogOutgrown() ? Note.NOT_KEPT : reason,
-                        delayMs,
-                        writer.nowMs());
+                accepts(
+                        new PipelineInput.Fail(
+                                worker, report.getToken(), report.getTookMs(), kept, retry));
         if (live) {
             writer.services
                     .traffic()
@@ -209,9 +203,9 @@ final class TaskReports {
             List<ReportedOutput> outputs,
             List<Completion> completions)
             throws Refused {
-        TaskDesk.Held held = desk.held(worker, report.getToken());
+        PipelinesView.Held held = writer.view.held(worker, report.getToken());
         if (held == null) {
-            desk.giveBack(worker, report.getToken());
+            writer.step(new PipelineInput.GiveBack(worker, report.getToken()));
             return false;
         }
         List<StageSpec.Output> declared = held.spec().outputs();
@@ -239,12 +233,16 @@ final class TaskReports {
         writer.services
                 .traffic()
                 .stageEnded(worker.pipelineName(), worker.stage(), true, report.getTookMs());
-        return desk.complete(
-                worker, report.getToken(), report.getTookMs(), targets, bytes, writer.nowMs());
+        return accepts(
+                new PipelineInput.Complete(
+                        worker, report.getToken(), report.getTookMs(), targets, bytes));
     }
 
     private TargetPartition target(
-            TaskDesk.Held held, StageSpec.Output declared, TaskOutput head, ReportedOutput output)
+            PipelinesView.Held held,
+            StageSpec.Output declared,
+            TaskOutput head,
+            ReportedOutput output)
             throws Refused {
         String what = "the output " + declared.name();
         Failure flaw = output.flaw();
@@ -299,7 +297,7 @@ final class TaskReports {
                         : partition(held, output.bytes(), partitions));
     }
 
-    private int partition(TaskDesk.Held held, ByteBuffer output, int partitions) {
+    private int partition(PipelinesView.Held held, ByteBuffer output, int partitions) {
         byte[] key = Events.record(output).copyKey();
         if (key != null) {
             return KeyHash.partition(key, partitions);

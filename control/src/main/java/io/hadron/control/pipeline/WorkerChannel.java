@@ -6,8 +6,9 @@ import io.hadron.control.session.Payload;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.Blob;
 import io.hadron.core.pipeline.Graph;
+import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.Retry;
 import io.hadron.core.pipeline.Task;
-import io.hadron.core.pipeline.TaskDesk;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
@@ -71,8 +72,8 @@ public final class WorkerChannel {
             List<Blob> blobs = new ArrayList<>();
             for (long bytes = 0; bytes < PUSH_BYTES && !outgoing.isEmpty(); ) {
                 Task task = outgoing.remove();
-                if (writer.machine.desk().held(worker, task.token()) == null) {
-                    writer.machine.desk().giveBack(worker, task.token());
+                if (writer.view.held(worker, task.token()) == null) {
+                    writer.step(new PipelineInput.GiveBack(worker, task.token()));
                     writer.queueFlush();
                     continue;
                 }
@@ -122,18 +123,11 @@ public final class WorkerChannel {
      */
     private void unreadable(Task task, Failure failure) {
         if (failure.getCode() == ErrorCode.STORAGE_DAMAGED.number()) {
-            boolean _ =
-                    writer.machine
-                            .desk()
-                            .fail(
-                                    worker,
-                                    task.token(),
-                                    0,
-                                    failure.getMessage(),
-                                    TaskDesk.BACK_OFF,
-                                    writer.nowMs());
+            Retry retry = new Retry.AfterBackOff();
+            writer.step(
+                    new PipelineInput.Fail(worker, task.token(), 0, failure.getMessage(), retry));
         } else {
-            writer.machine.desk().giveBack(worker, task.token());
+            writer.step(new PipelineInput.GiveBack(worker, task.token()));
         }
     }
 

@@ -9,9 +9,13 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
+import io.hadron.core.pipeline.PipelineEffect;
+import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PipelineOutcome;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.pipeline.Task;
-import io.hadron.core.pipeline.TaskDesk;
+import io.hadron.core.pipeline.Worker;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
@@ -198,7 +202,7 @@ class HeapBoundsTest {
     }
 
     private static PipelineView view(PartitionBench bench) {
-        return bench.consumers.pipelines().machine().view(ID);
+        return bench.consumers.pipelines().view().pipeline(ID);
     }
 
     @Test
@@ -223,23 +227,23 @@ class HeapBoundsTest {
 
     /** Completes all tasks that are ready. Shard thread only. */
     private static void work(PartitionBench bench) {
-        TaskDesk desk = bench.consumers.pipelines().machine().desk();
-        var worker = desk.join(ID, "a", "w", 1_000);
+        PipelineMachine machine = bench.consumers.pipelines().machine();
         long now = bench.clock.millis();
-        for (Task task : desk.offer(1_000, now)) {
-            assertThat(
-                            desk.complete(
-                                    worker,
-                                    task.token(),
-                                    0,
-                                    List.of(
-                                            new TargetPartition(
-                                                    bench.partition.place().stream(), 0)),
-                                    List.of(BatchBuilder.single(now, null, new byte[1], List.of())),
-                                    now))
-                    .isTrue();
+        var joined = machine.step(new PipelineInput.WorkerJoined(ID, "a", "w", 1_000), now);
+        Worker worker = ((PipelineOutcome.Joined) joined.outcome()).worker();
+        var targets = List.of(new TargetPartition(bench.partition.place().stream(), 0));
+        var outputs = List.of(BatchBuilder.single(now, null, new byte[1], List.of()));
+        for (var effect : machine.step(new PipelineInput.OfferTasks(1_000), now).effects()) {
+            if (effect instanceof PipelineEffect.SendTasks(List<Task> tasks)) {
+                for (Task task : tasks) {
+                    var done =
+                            new PipelineInput.Complete(worker, task.token(), 0, targets, outputs);
+                    assertThat(machine.step(done, now).outcome())
+                            .isInstanceOf(PipelineOutcome.Accepted.class);
+                }
+            }
         }
-        desk.leave(worker, now);
+        machine.step(new PipelineInput.WorkerLeft(worker), now);
         bench.consumers.pipelines().queueFlush();
     }
 

@@ -17,7 +17,7 @@ public final class Blob {
         this.size = size;
     }
 
-    /** Returns the offset of the log record, or -1 before {@link PipelineMachine#seal}. */
+    /** Returns the offset of the log record, or -1 before {@link OpenRecord#seal}. */
     public long logOffset() {
         return span.logOffset;
     }

@@ -27,11 +27,15 @@ final class Offer {
         this.bytes = bytes;
     }
 
+    boolean isTaken() {
+        return deadlineMs > 0;
+    }
+
     boolean isLive() {
         return equals(run.offer);
     }
 
     PipelineEntry.Ref ref() {
-        return new PipelineEntry.Ref(worker.pipeline.id, run.instance.offset, run.stage);
+        return new PipelineEntry.Ref(worker.pipeline(), run.instance.offset, run.stage);
     }
 }

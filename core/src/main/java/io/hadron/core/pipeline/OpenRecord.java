@@ -8,7 +8,7 @@ import java.util.List;
  * The entries and payloads that a leader has decided and not logged yet. Entries are applied as
  * they are decided.
  */
-final class OpenRecord {
+public final class OpenRecord {
     private static final int ENTRY_BYTES = 32;
 
     private final PipelineState state;
@@ -37,20 +37,23 @@ final class OpenRecord {
         entries.add(entry);
     }
 
-    void hurry() {
+    /** Makes the record urgent, because an answer depends on it. */
+    public void hurry() {
         urgent = !entries.isEmpty();
     }
 
-    boolean isUrgent() {
+    /** Tells whether the record must be appended now. If not, it may wait for more entries. */
+    public boolean isUrgent() {
         return urgent;
     }
 
     /** Returns about the size of the record; 0 if it is empty. */
-    int bytes() {
+    public int bytes() {
         return state.payloads.openBytes() + ENTRY_BYTES * entries.size();
     }
 
-    byte[] seal(long logOffset) {
+    /** Returns the record, which the driver must append at this offset, and begins the next one. */
+    public byte[] seal(long logOffset) {
         byte[] record = PipelineRecords.encode(payloads, entries);
         state.seal(logOffset, record.length);
         entries.clear();

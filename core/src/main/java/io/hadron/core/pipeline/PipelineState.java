@@ -32,6 +32,9 @@ import java.util.function.Consumer;
  * versions.
  */
 final class PipelineState {
+    /** Payloads are skipped by a replay, so they count less for the next snapshot. */
+    private static final int PAYLOAD_WEIGHT = 8;
+
     final SortedMap<ObjectId, Pipeline> pipelines = new TreeMap<>();
     final PayloadTable payloads = new PayloadTable();
     final OutputLanes outputs = new OutputLanes(payloads);
@@ -47,6 +50,9 @@ final class PipelineState {
 
     /** See {@link PipelineEntry.Upgraded}. */
     boolean upgraded;
+
+    /** See {@link PipelineMachine#weightSinceSnapshot}. It is not stored. */
+    long weightSinceSnapshot;
 
     private final StartApplier starts = new StartApplier(payloads);
     private final AttemptApplier attempts = new AttemptApplier(payloads, outputs);
@@ -78,6 +84,8 @@ final class PipelineState {
 
     /** Closes the record that holds the entries since the last call. */
     void seal(long logOffset, int recordBytes) {
+        int payloadBytes = payloads.openBytes();
+        weightSinceSnapshot += recordBytes - payloadBytes + payloadBytes / PAYLOAD_WEIGHT;
         payloads.seal(logOffset, recordBytes);
         outputs.seal(logOffset);
     }

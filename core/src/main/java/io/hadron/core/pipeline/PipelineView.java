@@ -21,7 +21,7 @@ public final class PipelineView {
 
     private final Pipeline pipeline;
     private final OutputLanes outputs;
-    private final @Nullable TaskDesk desk;
+    private final Crews crews;
 
     /**
      * The figures of one stage.
@@ -54,10 +54,10 @@ public final class PipelineView {
             long deadLettered,
             long lost) {}
 
-    PipelineView(Pipeline pipeline, OutputLanes outputs, @Nullable TaskDesk desk) {
+    PipelineView(Pipeline pipeline, OutputLanes outputs, Crews crews) {
         this.pipeline = pipeline;
         this.outputs = outputs;
-        this.desk = desk;
+        this.crews = crews;
     }
 
     public String name() {
@@ -156,9 +156,9 @@ public final class PipelineView {
 
     /**
      * Returns the stages of the newest revision in their order, then those that only open instances
-     * of older revisions need.
+     * of older revisions need. See also {@link PipelineInput.EndBackOffs}.
      */
-    public List<Stage> stages(long nowMs) {
+    public List<Stage> stages() {
         SequencedSet<String> names = new LinkedHashSet<>();
         graph().spec().stages().forEach(stage -> names.add(stage.name()));
         pipeline.stages.forEach((name, queue) -> {
@@ -167,13 +167,12 @@ public final class PipelineView {
             }
         });
         return names.stream()
-                .map(name -> stage(name, Objects.requireNonNull(pipeline.stages.get(name)), nowMs))
+                .map(name -> stage(name, Objects.requireNonNull(pipeline.stages.get(name))))
                 .toList();
     }
 
-    private Stage stage(String name, StageQueue queue, long nowMs) {
-        queue.promote(nowMs);
-        List<Worker> workers = desk == null ? List.of() : desk.workers(pipeline.id, name);
+    private Stage stage(String name, StageQueue queue) {
+        List<Worker> workers = crews.workers(pipeline.id, name);
         Stream<StageRun> held =
                 workers.stream()
                         .flatMap(worker -> worker.held.values().stream())

@@ -19,6 +19,7 @@ final class SnapshotReader {
     private final ByteReader in;
     private final LongConsumer onGrowth;
     private final PipelineState state = new PipelineState();
+    private final Crews noWorkers = new Crews(state);
     private final Map<Long, PayloadTable.Span> spans = new TreeMap<>();
     private final List<String> texts = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
@@ -161,7 +162,7 @@ final class SnapshotReader {
         if (pipeline.instances.all.size() % INSTANCES_PER_REPORT == 0) {
             onGrowth.accept(
                     state.pipelines.values().stream()
-                            .map(each -> new PipelineView(each, state.outputs, null))
+                            .map(each -> new PipelineView(each, state.outputs, noWorkers))
                             .mapToLong(view -> view.heldBytes() + view.historyBytes())
                             .sum());
         }

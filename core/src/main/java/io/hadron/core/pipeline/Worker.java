@@ -6,8 +6,7 @@ import java.util.TreeMap;
 
 /** A client that handles one stage of a pipeline on this partition, during one term. */
 public final class Worker {
-    final Pipeline pipeline;
-    final String stage;
+    final Crew crew;
     final String name;
 
     /**
@@ -19,27 +18,26 @@ public final class Worker {
     int window;
     long heldBytes;
 
-    Worker(Pipeline pipeline, String stage, String name, int window) {
-        this.pipeline = pipeline;
-        this.stage = stage;
+    Worker(Crew crew, String name, int window) {
+        this.crew = crew;
         this.name = name;
         this.window = window;
     }
 
     public ObjectId pipeline() {
-        return pipeline.id;
+        return crew.pipeline.id;
     }
 
     public String pipelineName() {
-        return pipeline.name;
+        return crew.pipeline.name;
     }
 
     public String stage() {
-        return stage;
+        return crew.stage;
     }
 
     public boolean isPaused() {
-        return pipeline.paused;
+        return crew.pipeline.paused;
     }
 
     boolean hasRoom() {

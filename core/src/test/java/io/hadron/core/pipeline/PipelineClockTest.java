@@ -13,14 +13,12 @@ class PipelineClockTest {
         Rig rig = new Rig(3, Ordering.NONE, 5);
         rig.join("a", 5);
         rig.now += 10 * HOUR;
-        rig.machine.wallAhead(-2 * HOUR);
         rig.start(0, 0, rig.now - HOUR, false);
-        rig.machine.wake(rig.now);
+        rig.step(new PipelineInput.TimePassed(-2 * HOUR));
         assertThat(rig.offer()).isEmpty();
         assertThat(rig.machine.nextDeadlineMs()).isEqualTo(rig.now + HOUR);
 
-        rig.machine.wallAhead(-HOUR);
-        rig.machine.wake(rig.now);
+        rig.step(new PipelineInput.TimePassed(-HOUR));
         assertThat(rig.offer()).hasSize(1);
     }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineEntry.Reading;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,7 @@ class PipelineFormatTest {
     /** Decides every kind of entry in one record, and leaves instances in several phases. */
     private static Rig played() {
         Rig rig = new Rig(3, Ordering.KEY, 5);
-        rig.machine.remove(Rig.ID);
+        rig.step(new PipelineInput.Remove(Rig.ID));
         rig.define(3, Ordering.KEY, 5, false, Rig.CHAIN);
         rig.join("a", 5);
         rig.start(5);
@@ -55,20 +55,21 @@ class PipelineFormatTest {
         rig.start(0, 2, 1_200, false);
         rig.start(0);
         rig.start(0, 0, 0, true);
-        rig.machine.start(Rig.ID, 5, 8, Reading.UNDECIDED, List.of(), List.of(), rig.now);
+        rig.step(new PipelineInput.RangeUndecided(Rig.ID, 5, 8));
         rig.now = 1_200;
-        rig.machine.wake(rig.now);
-        List<Task> tasks = rig.machine.desk().offer(10, rig.now);
+        rig.step(new PipelineInput.TimePassed(0));
+        List<Task> tasks = Rig.tasks(rig.step(new PipelineInput.OfferTasks(10)));
         rig.complete(tasks.get(0));
-        rig.machine.placed(rig.machine.lanes().getFirst(), 40);
-        rig.fail(tasks.get(1), TaskDesk.BACK_OFF);
+        rig.step(new PipelineInput.BatchPlaced(Rig.TARGET, OptionalLong.of(40)));
+        rig.fail(tasks.get(1), new Retry.AfterBackOff());
         rig.define(3, Ordering.KEY, 5, true, Rig.CHAIN);
-        rig.fail(tasks.get(2), TaskDesk.GIVE_UP);
+        rig.fail(tasks.get(2), new Retry.Never());
         rig.order(Order.CANCEL, 4, "");
-        rig.machine.move(
-                new PipelineMachine.Move(Rig.ID, 1, List.of(rig.instance(1).root())),
-                List.of(Rig.bytes("event 1")));
-        rig.machine.pause(Rig.ID, true);
+        rig.step(
+                new PipelineInput.MovePayloads(
+                        new PayloadMove(Rig.ID, 1, List.of(rig.instance(1).root())),
+                        List.of(Rig.bytes("event 1"))));
+        rig.step(new PipelineInput.SetPaused(Rig.ID, true));
         rig.seal();
         return rig;
     }
@@ -102,15 +103,15 @@ class PipelineFormatTest {
     void aLeaderWritesTheseBytes() {
         Rig rig = played();
         assertThat(rig.log).containsExactly(bytes(RECORD));
-        assertThat(rig.machine.snapshot()).isEqualTo(bytes(SNAPSHOT).array());
+        assertThat(Rig.snapshot(rig.machine)).isEqualTo(bytes(SNAPSHOT).array());
     }
 
     @Test
     void theStoredBytesGiveTheSameState() {
         PipelineMachine replayed = PipelineMachine.create();
         replayed.replay(bytes(RECORD), 0);
-        assertThat(replayed.snapshot()).isEqualTo(bytes(SNAPSHOT).array());
-        assertThat(PipelineMachine.restore(bytes(SNAPSHOT), _ -> {}).snapshot())
+        assertThat(Rig.snapshot(replayed)).isEqualTo(bytes(SNAPSHOT).array());
+        assertThat(Rig.snapshot(PipelineMachine.restore(bytes(SNAPSHOT), _ -> {})))
                 .isEqualTo(bytes(SNAPSHOT).array());
     }
 

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.hadron.core.model.Ordering;
 import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineMachine.Move;
-import io.hadron.core.pipeline.PipelineMachine.Refusal;
+import io.hadron.core.pipeline.PipelineOutcome.Refusal;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +35,7 @@ class PipelineMachineTest {
         assertThat(rig.phases()).containsExactly(Phase.RUNNING, Phase.PARKED);
         assertThat(rig.order(Order.RETRY, looping, "")).isNull();
         rig.offer().forEach(rig::complete);
-        assertThat(rig.machine.lanes().getFirst().batches())
+        assertThat(rig.machine.view().lanes().getFirst().batches())
                 .flatExtracting(OutputLane.Batch::outputs)
                 .extracting(Output::hops)
                 .containsExactly(PipelineLimits.HOPS, 1);
@@ -58,7 +57,7 @@ class PipelineMachineTest {
     void maxParallelIgnoresParkedInstancesAndThoseBehindThem() {
         rig.join("a", 5);
         rig.start(5);
-        rig.fail(rig.offer().getFirst(), TaskDesk.GIVE_UP);
+        rig.fail(rig.offer().getFirst(), new Retry.Never());
         rig.start(5);
         rig.start(5);
         assertThat(rig.view().room()).isEqualTo(2);
@@ -81,7 +80,7 @@ class PipelineMachineTest {
         rig.start(0);
         rig.start(0);
         List<Task> first = rig.offer();
-        rig.machine.desk().take(first.getFirst().worker(), first.getFirst().token(), rig.now);
+        rig.take(first.getFirst());
         Worker idle = rig.join("a", 5);
         rig.now += 1_999;
         assertThat(rig.offer()).isEmpty();
@@ -112,20 +111,20 @@ class PipelineMachineTest {
         Worker worker = rig.join("a", 5);
         rig.start(0);
         Task held = rig.offer().getFirst();
-        rig.machine.pause(Rig.ID, true);
-        assertThat(rig.machine.desk().permit(worker, held.token(), rig.now)).isFalse();
-        rig.machine.pause(Rig.ID, false);
+        rig.step(new PipelineInput.SetPaused(Rig.ID, true));
+        assertThat(rig.accepts(new PipelineInput.TakeDurably(worker, held.token()))).isFalse();
+        rig.step(new PipelineInput.SetPaused(Rig.ID, false));
         assertThat(rig.offer()).extracting(Task::attempt).containsExactly(1);
     }
 
     @Test
     void aTaskThatBeganBeforeAPauseKeepsItsResult() {
-        Worker worker = rig.join("a", 5);
+        rig.join("a", 5);
         rig.start(0);
         Task begun = rig.offer().getFirst();
-        rig.machine.pause(Rig.ID, true);
+        rig.step(new PipelineInput.SetPaused(Rig.ID, true));
         rig.now += 500;
-        rig.machine.desk().take(worker, begun.token(), rig.now);
+        rig.take(begun);
         assertThat(rig.complete(begun)).isTrue();
     }
 
@@ -134,25 +133,26 @@ class PipelineMachineTest {
         rig.join("a", 5);
         rig.start(0);
         Task late = rig.offer().getFirst();
-        rig.machine.desk().take(late.worker(), late.token(), rig.now);
+        rig.take(late);
         rig.now += Rig.TIMEOUT_MS;
-        rig.machine.desk().expire(rig.now);
+        rig.step(new PipelineInput.TimePassed(0));
         assertThat(rig.complete(late)).isFalse();
-        assertThat(rig.machine.hasOutputs()).isFalse();
+        assertThat(rig.machine.view().hasOutputs()).isFalse();
     }
 
     @Test
     void aDelayedEventJoinsTheLineOfItsKeyWhenItIsDue() {
-        rig.machine.upgrade(rig.now);
+        rig.step(new PipelineInput.Upgrade());
         rig.start(5, 0, rig.now + 500, false);
         rig.start(5, 0, rig.now - 500, false);
         rig.start(5);
-        rig.machine.unmatched(Rig.ID, 3);
+        rig.unmatched(3);
         rig.failOver();
         assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.RUNNING, Phase.BEHIND_KEY);
         assertThat(rig.view().room()).isEqualTo(1);
         assertThat(rig.view().unmatched()).isEqualTo(3);
-        rig.machine.wake(rig.now + 500);
+        rig.now += 500;
+        rig.step(new PipelineInput.TimePassed(0));
         assertThat(rig.instance(0).behind()).isEqualTo(2);
     }
 
@@ -162,7 +162,7 @@ class PipelineMachineTest {
         rig.start(5, 0, rig.now + 900, false);
         rig.start(5);
         assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.BEHIND_KEY, Phase.BEHIND_KEY);
-        rig.machine.upgrade(rig.now);
+        rig.step(new PipelineInput.Upgrade());
         assertThat(rig.phases()).containsExactly(Phase.DELAYED, Phase.DELAYED, Phase.RUNNING);
     }
 
@@ -196,8 +196,8 @@ class PipelineMachineTest {
         rig.start(0);
         rig.start(0);
         List<Task> tasks = rig.offer();
-        rig.fail(tasks.getFirst(), 500);
-        rig.machine.desk().take(tasks.getLast().worker(), tasks.getLast().token(), rig.now);
+        rig.fail(tasks.getFirst(), new Retry.After(500));
+        rig.take(tasks.getLast());
         rig.failOver();
         rig.join("a", 5);
         assertThat(rig.offer())
@@ -222,7 +222,7 @@ class PipelineMachineTest {
         rig.join("a", 5);
         rig.start(0);
         rig.offer().forEach(rig::complete);
-        assertThat(rig.machine.lanes().getFirst().batches())
+        assertThat(rig.machine.view().lanes().getFirst().batches())
                 .extracting(
                         OutputLane.Batch::epoch,
                         OutputLane.Batch::sequence,
@@ -236,16 +236,16 @@ class PipelineMachineTest {
         rig.start(0);
         rig.complete(rig.offer().getFirst());
         rig.placeAll();
-        assertThat(rig.machine.toMove(10_000, 10)).isEmpty();
+        assertThat(rig.machine.view().toMove(10_000, 10)).isEmpty();
         rig.machine.passed(20_000);
-        Move move = rig.machine.toMove(10_000, 10).getFirst();
+        PayloadMove move = rig.machine.view().toMove(10_000, 10).getFirst();
         List<ByteBuffer> bytes = move.blobs().stream().map(rig::read).map(Rig::bytes).toList();
         assertThat(rig.machine.neededFrom()).isZero();
-        rig.machine.move(move, bytes);
+        rig.step(new PipelineInput.MovePayloads(move, bytes));
         rig.seal();
         assertThat(rig.machine.neededFrom()).isEqualTo(rig.log.size() - 1);
-        rig.machine.move(move, bytes);
-        assertThat(rig.machine.openBytes()).as("an outdated move").isZero();
+        rig.step(new PipelineInput.MovePayloads(move, bytes));
+        assertThat(rig.record.bytes()).as("an outdated move").isZero();
         rig.failOver();
         rig.join("b", 1);
         assertThat(rig.offer().getFirst().inputs())

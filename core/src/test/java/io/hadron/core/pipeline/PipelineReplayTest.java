@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineEntry.Reading;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -48,7 +48,7 @@ class PipelineReplayTest {
             this.random = new Random(seed);
             define();
             rig.seal();
-            this.snapshot = rig.machine.snapshot();
+            this.snapshot = Rig.snapshot(rig.machine);
             this.snapshotEnd = rig.log.size();
         }
 
@@ -81,14 +81,17 @@ class PipelineReplayTest {
                                 random.nextLong(rig.view().head() + 1),
                                 random.nextBoolean() ? "" : pick(STAGES));
                 case 16 -> {
-                    rig.machine.desk().expire(rig.now);
-                    rig.machine.wake(rig.now);
+                    rig.step(new PipelineInput.TimePassed(0));
                 }
                 case 17 -> {
                     rig.seal();
                     rig.machine
+                            .view()
                             .lanes()
-                            .forEach(lane -> rig.machine.placed(lane, random.nextInt(3) - 1));
+                            .forEach(lane ->
+                                    rig.step(
+                                            new PipelineInput.BatchPlaced(
+                                                    lane.target(), OptionalLong.empty())));
                 }
                 default -> rareStep();
             }
@@ -99,32 +102,34 @@ class PipelineReplayTest {
                 case 0 -> {
                     define();
                     if (seed % 2 == 0) {
-                        rig.machine.upgrade(rig.now);
+                        rig.step(new PipelineInput.Upgrade());
                     }
-                    rig.machine.unmatched(Rig.ID, 2);
-                    rig.machine.forget(Rig.ID, 1);
+                    rig.unmatched(2);
+                    rig.step(new PipelineInput.ShortenHistory(Rig.ID, 1));
                 }
-                case 1 -> rig.machine.pause(Rig.ID, random.nextInt(4) == 0);
+                case 1 -> rig.step(new PipelineInput.SetPaused(Rig.ID, random.nextInt(4) == 0));
                 case 2 -> failOver();
                 case 3 -> {
                     if (!workers.isEmpty()) {
-                        rig.machine
-                                .desk()
-                                .leave(workers.remove(random.nextInt(workers.size())), rig.now);
+                        rig.step(
+                                new PipelineInput.WorkerLeft(
+                                        workers.remove(random.nextInt(workers.size()))));
                     }
                 }
                 case 4 -> passUndecided();
                 default -> {
                     rig.seal();
                     rig.machine
+                            .view()
                             .toMove(0, 3)
                             .forEach(move ->
-                                    rig.machine.move(
-                                            move,
-                                            move.blobs().stream()
-                                                    .map(rig::read)
-                                                    .map(Rig::bytes)
-                                                    .toList()));
+                                    rig.step(
+                                            new PipelineInput.MovePayloads(
+                                                    move,
+                                                    move.blobs().stream()
+                                                            .map(rig::read)
+                                                            .map(Rig::bytes)
+                                                            .toList())));
                 }
             }
         }
@@ -143,8 +148,8 @@ class PipelineReplayTest {
         }
 
         private void join(String stage) {
-            Worker worker = rig.machine.desk().join(Rig.ID, stage, "w" + random.nextInt(3), 3);
-            if (worker != null) {
+            if (rig.step(new PipelineInput.WorkerJoined(Rig.ID, stage, "w", 3)).outcome()
+                    instanceof PipelineOutcome.Joined(Worker worker)) {
                 workers.add(worker);
             }
         }
@@ -152,16 +157,10 @@ class PipelineReplayTest {
         private void passUndecided() {
             SortedMap<Long, Long> undecided = rig.view().undecided();
             long from = undecided.isEmpty() ? rig.view().head() : undecided.firstKey();
-            rig.machine.start(
-                    Rig.ID,
-                    from,
-                    from + (undecided.isEmpty() ? 2 : 1),
+            rig.step(
                     undecided.isEmpty()
-                            ? Reading.UNDECIDED
-                            : pick(List.of(Reading.READ, Reading.LOST)),
-                    List.of(),
-                    List.of(),
-                    rig.now);
+                            ? new PipelineInput.RangeUndecided(Rig.ID, from, from + 2)
+                            : new PipelineInput.RangeLost(Rig.ID, from, from + 1));
         }
 
         private void offer() {
@@ -187,10 +186,16 @@ class PipelineReplayTest {
             switch (random.nextInt(10)) {
                 case 0 ->
                         rig.fail(
-                                task, pick(List.of(TaskDesk.BACK_OFF, TaskDesk.GIVE_UP, 0L, 700L)));
-                case 1 -> rig.machine.desk().giveBack(task.worker(), task.token());
+                                task,
+                                pick(
+                                        List.of(
+                                                new Retry.AfterBackOff(),
+                                                new Retry.Never(),
+                                                new Retry.After(0),
+                                                new Retry.After(700))));
+                case 1 -> rig.step(new PipelineInput.GiveBack(task.worker(), task.token()));
                 case 2, 3 -> {
-                    rig.machine.desk().take(task.worker(), task.token(), rig.now);
+                    rig.take(task);
                     tasks.add(task);
                 }
                 default -> rig.complete(task);
@@ -213,20 +218,20 @@ class PipelineReplayTest {
 
         private void compare() {
             rig.seal();
-            byte[] leader = rig.machine.snapshot();
+            byte[] leader = Rig.snapshot(rig.machine);
             for (PipelineMachine replica :
                     List.of(
                             rig.replay(follower, followed),
                             restored(),
                             PipelineMachine.restore(ByteBuffer.wrap(leader), _ -> {}))) {
-                assertThat(replica.snapshot()).as("seed %d", seed).isEqualTo(leader);
+                assertThat(Rig.snapshot(replica)).as("seed %d", seed).isEqualTo(leader);
                 assertThat(replica.neededFrom())
                         .as("seed %d", seed)
                         .isEqualTo(rig.machine.neededFrom());
-                assertThat(Objects.requireNonNull(replica.view(Rig.ID)).counts())
+                assertThat(Objects.requireNonNull(replica.view().pipeline(Rig.ID)).counts())
                         .as("seed %d", seed)
                         .isEqualTo(rig.view().counts());
-                assertThat(replica.view(Rig.ID))
+                assertThat(replica.view().pipeline(Rig.ID))
                         .as("seed %d", seed)
                         .returns(rig.view().heldBytes(), PipelineView::heldBytes)
                         .returns(rig.view().historyBytes(), PipelineView::historyBytes);
@@ -238,13 +243,13 @@ class PipelineReplayTest {
 
         /** With good workers and an operator, every instance ends, and no payload stays. */
         private void drain() {
-            rig.machine.pause(Rig.ID, false);
+            rig.step(new PipelineInput.SetPaused(Rig.ID, false));
             rig.define(50, Ordering.NONE, 0, false, DIAMOND);
-            workers.forEach(worker -> rig.machine.desk().leave(worker, rig.now));
+            workers.forEach(worker -> rig.step(new PipelineInput.WorkerLeft(worker)));
             STAGES.forEach(this::join);
             for (int round = 0; round < 1_000 && rig.view().counts().open() > 0; round++) {
                 rig.now += 1_000;
-                rig.machine.wake(rig.now);
+                rig.step(new PipelineInput.TimePassed(0));
                 for (InstanceView parked : rig.view().instances(0, true).toList()) {
                     if (rig.order(Order.RETRY, parked.offset(), "") != null) {
                         rig.order(Order.CANCEL, parked.offset(), "");

@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.ObjectId;
@@ -13,7 +14,6 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineEntry.Order;
-import io.hadron.core.pipeline.PipelineEntry.Reading;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +37,13 @@ final class Rig {
 
     final List<ByteBuffer> log = new ArrayList<>();
     PipelineMachine machine = PipelineMachine.create();
+    OpenRecord record;
     long now = 1_000;
     private long term = 1;
     private long revision;
 
     Rig() {
-        machine.lead(term, 300, now);
+        record = machine.lead(term, 300, now);
     }
 
     Rig(int maxParallel, Ordering ordering, int history) {
@@ -82,19 +84,21 @@ final class Rig {
                         history,
                         letters ? new ObjectName("out") : null,
                         stages);
-        machine.define(
-                new PipelineInfo(
-                        new ObjectMeta(ID, ++revision, Labels.NONE, null, 0, 0),
-                        QualifiedName.parse("n/p"),
-                        new ObjectId(2),
-                        spec),
-                letters ? TARGET : null,
-                0,
-                now);
+        var meta = new ObjectMeta(ID, ++revision, Labels.NONE, null, 0, 0);
+        var info = new PipelineInfo(meta, QualifiedName.parse("n/p"), new ObjectId(2), spec);
+        step(new PipelineInput.Define(info, letters ? TARGET : null, 0));
+    }
+
+    PipelineStep step(PipelineInput input) {
+        return machine.step(input, now);
+    }
+
+    boolean accepts(PipelineInput input) {
+        return step(input).outcome() instanceof PipelineOutcome.Accepted;
     }
 
     PipelineView view() {
-        return Objects.requireNonNull(machine.view(ID));
+        return Objects.requireNonNull(machine.view().pipeline(ID));
     }
 
     InstanceView instance(long offset) {
@@ -112,25 +116,34 @@ final class Rig {
     /** Starts an instance at the head, and returns its offset. */
     long start(long key, int hops, long dueMs, boolean truncated) {
         long offset = view().head();
-        ByteBuffer event = bytes("event " + offset);
-        machine.start(
-                ID,
-                offset,
-                offset + 1,
-                Reading.READ,
-                List.of(new InputEvent(offset, key, hops, dueMs, truncated, event.remaining())),
-                List.of(event),
-                now);
+        ByteBuffer bytes = bytes("event " + offset);
+        var event = new InputEvent(offset, key, hops, dueMs, truncated, bytes.remaining());
+        step(
+                new PipelineInput.RangeRead(
+                        ID, offset, offset + 1, List.of(event), List.of(bytes), 0));
         return offset;
     }
 
+    /** Reads records at the head that match no trigger. */
+    void unmatched(int count) {
+        long head = view().head();
+        step(new PipelineInput.RangeRead(ID, head, head + count, List.of(), List.of(), count));
+    }
+
     Worker join(String stage, int window) {
-        return Objects.requireNonNull(machine.desk().join(ID, stage, "w", window));
+        PipelineStep step = step(new PipelineInput.WorkerJoined(ID, stage, "w", window));
+        return ((PipelineOutcome.Joined) step.outcome()).worker();
+    }
+
+    static List<Task> tasks(PipelineStep step) {
+        return step.effects().isEmpty()
+                ? List.of()
+                : ((PipelineEffect.SendTasks) step.effects().getFirst()).tasks();
     }
 
     /** Returns the new tasks, whose inputs are in the log. */
     List<Task> offer() {
-        List<Task> tasks = machine.desk().offer(100, now);
+        List<Task> tasks = tasks(step(new PipelineInput.OfferTasks(100)));
         seal();
         return tasks;
     }
@@ -147,35 +160,39 @@ final class Rig {
                                                 + " "
                                                 + task.offset()))
                         .toList();
-        return machine.desk()
-                .complete(
-                        task.worker(),
-                        task.token(),
-                        5,
-                        Collections.nCopies(outputs.size(), TARGET),
-                        outputs,
-                        now);
+        List<TargetPartition> targets = Collections.nCopies(outputs.size(), TARGET);
+        return accepts(
+                new PipelineInput.Complete(task.worker(), task.token(), 5, targets, outputs));
     }
 
-    boolean fail(Task task, long delayMs) {
-        return machine.desk().fail(task.worker(), task.token(), 5, "no", delayMs, now);
+    boolean take(Task task) {
+        return accepts(new PipelineInput.Take(task.worker(), task.token()));
     }
 
-    PipelineMachine.@Nullable Refusal order(Order order, long offset, String stage) {
-        return machine.order(order, ID, offset, stage, "me", now);
+    boolean fail(Task task, Retry retry) {
+        return accepts(new PipelineInput.Fail(task.worker(), task.token(), 5, "no", retry));
+    }
+
+    PipelineOutcome.@Nullable Refusal order(Order order, long offset, String stage) {
+        PipelineStep step = step(new PipelineInput.OrderGiven(order, ID, offset, stage, "me"));
+        return step.outcome() instanceof PipelineOutcome.Refused(var reason) ? reason : null;
     }
 
     void placeAll() {
         seal();
-        while (machine.hasOutputs()) {
-            machine.placed(machine.lanes().getFirst(), 40);
+        while (machine.view().hasOutputs()) {
+            step(new PipelineInput.BatchPlaced(TARGET, OptionalLong.of(40)));
         }
         seal();
     }
 
+    static byte[] snapshot(PipelineMachine machine) {
+        return ByteWriter.join(machine.snapshot());
+    }
+
     void seal() {
-        if (machine.openBytes() > 0) {
-            log.add(ByteBuffer.wrap(machine.seal(log.size())));
+        if (record.bytes() > 0) {
+            log.add(ByteBuffer.wrap(record.seal(log.size())));
         }
     }
 
@@ -194,7 +211,7 @@ final class Rig {
     /** Lets another machine lead. The open record is lost. */
     void takeOver(PipelineMachine follower) {
         machine = follower;
-        machine.lead(++term, 300, now);
+        record = machine.lead(++term, 300, now);
     }
 
     void failOver() {

@@ -229,7 +229,7 @@ final class LocalNode implements AutoCloseable {
             ConsumerController consumers = partitions.consumersOf(partition.log().group());
             if (consumers != null && consumers.isLeading()) {
                 PipelineTerm pipelines = consumers.pipelines();
-                held += pipelines == null ? 0 : pipelines.machine().desk().heldTasks();
+                held += pipelines == null ? 0 : pipelines.view().heldTasks();
                 for (ObjectId group : consumers.machine().groups()) {
                     held +=
                             Objects.requireNonNull(consumers.machine().status(group))

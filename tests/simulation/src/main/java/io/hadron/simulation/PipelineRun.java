@@ -295,7 +295,7 @@ final class PipelineRun {
 
     private @Nullable PipelineView view(@Nullable ConsumerController consumers) {
         PipelineTerm term = consumers == null ? null : consumers.pipelines();
-        return term == null ? null : term.machine().view(new ObjectId(at.getPipeline()));
+        return term == null ? null : term.view().pipeline(new ObjectId(at.getPipeline()));
     }
 
     /**
@@ -348,7 +348,7 @@ final class PipelineRun {
                                         view.isPaused(),
                                         view.unplaced(),
                                         view.counts(),
-                                        view.stages(0));
+                                        view.stages());
         return new Violation(Rule.W5_ALL_END, text).toString();
     }
 

@@ -15,11 +15,12 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.pipeline.OutputLane;
-import io.hadron.core.pipeline.PipelineEntry;
-import io.hadron.core.pipeline.PipelineMachine;
+import io.hadron.core.pipeline.PipelineEffect;
+import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineOutcome;
+import io.hadron.core.pipeline.PipelineStep;
 import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.pipeline.Task;
-import io.hadron.core.pipeline.TaskDesk;
 import io.hadron.core.pipeline.Worker;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
@@ -31,6 +32,7 @@ import io.hadron.proto.wire.TaskPush;
 import io.hadron.simulation.world.Life;
 import io.hadron.storage.memory.DiskView;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -77,20 +79,20 @@ public final class PipelineSabotage {
 
     /** The pipeline at its leader. */
     private record Led(
-            ConsumerController consumers, PipelineTerm term, ObjectId id, PipelineView view) {
-        PipelineMachine machine() {
-            return term.machine();
-        }
+            ConsumerController consumers, PipelineTerm term, ObjectId id, PipelineView view) {}
+
+    private PipelineStep step(Led led, PipelineInput input) {
+        return led.term.machine().step(input, life.clockMs());
     }
 
     private @Nullable Led led() {
         ConsumerController consumers = reach.partitions.consumersOf(reach.input);
         PipelineTerm term = consumers == null ? null : consumers.pipelines();
-        if (consumers == null || term == null || term.machine().pipelines().isEmpty()) {
+        if (consumers == null || term == null || term.view().ids().isEmpty()) {
             return null;
         }
-        ObjectId id = term.machine().pipelines().iterator().next();
-        return new Led(consumers, term, id, Objects.requireNonNull(term.machine().view(id)));
+        ObjectId id = term.view().ids().iterator().next();
+        return new Led(consumers, term, id, Objects.requireNonNull(term.view().pipeline(id)));
     }
 
     /** Returns the header that a worker gets. */
@@ -120,7 +122,7 @@ public final class PipelineSabotage {
     }
 
     private static long completions(Led led) {
-        return led.view.stages(0).stream().mapToLong(PipelineView.Stage::done).sum();
+        return led.view.stages().stream().mapToLong(PipelineView.Stage::done).sum();
     }
 
     private void tick() {
@@ -140,16 +142,14 @@ public final class PipelineSabotage {
         known = led.term;
         switch (bug) {
             case OUTPUT_BEFORE_COMMIT ->
-                    led.machine().lanes().forEach(lane -> sendEarly(led.consumers.log(), lane));
+                    led.term.view().lanes().forEach(lane -> sendEarly(led.consumers.log(), lane));
             case INPUTS_DELETED_EARLY -> trimToSnapshot(led.consumers.log());
             case PARKED_COUNT_AS_RUNNING -> {
                 PipelineView.Counts counts = led.view.counts();
-                led.machine()
-                        .pause(
-                                led.id,
-                                counts.running() == 0
-                                        && counts.parked()
-                                                >= led.view.graph().spec().maxParallel());
+                boolean full =
+                        counts.running() == 0
+                                && counts.parked() >= led.view.graph().spec().maxParallel();
+                step(led, new PipelineInput.SetPaused(led.id, full));
                 led.term.queueFlush();
             }
             default -> {
@@ -169,39 +169,36 @@ public final class PipelineSabotage {
                 // While there is no room, the driver has not begun to read from the head.
                 if (led.view.room() == 0
                         && head + SKIPPED <= led.consumers.partition().log().committedEnd()) {
-                    led.machine()
-                            .start(
-                                    led.id,
-                                    head,
-                                    head + SKIPPED,
-                                    PipelineEntry.Reading.READ,
-                                    List.of(),
-                                    List.of(),
-                                    life.clockMs());
+                    step(
+                            led,
+                            new PipelineInput.RangeRead(
+                                    led.id, head, head + SKIPPED, List.of(), List.of(), 0));
                 }
             }
             case READINESS_IN_MEMORY -> hideReady(led);
-            // A look at the stages ends the back-offs up to its time.
-            case BACK_OFF_FORGOTTEN -> {
-                var _ = led.view.stages(Long.MAX_VALUE);
-            }
+            case BACK_OFF_FORGOTTEN ->
+                    step(led, new PipelineInput.EndBackOffs(led.id, Long.MAX_VALUE));
             default -> {}
         }
     }
 
     /** Gives the ready stages to workers that do not exist, for longer than the run. */
     private void hideReady(Led led) {
-        TaskDesk desk = led.machine().desk();
-        List<Worker> absent =
-                led.view.stages(0).stream()
-                        .map(stage ->
-                                Objects.requireNonNull(
-                                        desk.join(led.id, stage.name(), "nobody", 100)))
-                        .toList();
-        for (Task task : desk.offer(1_000, life.clockMs())) {
-            boolean _ = desk.extend(task.worker(), task.token(), Long.MAX_VALUE, life.clockMs());
+        List<Worker> absent = new ArrayList<>();
+        for (PipelineView.Stage stage : led.view.stages()) {
+            var join = new PipelineInput.WorkerJoined(led.id, stage.name(), "nobody", 100);
+            absent.add(((PipelineOutcome.Joined) step(led, join).outcome()).worker());
         }
-        absent.forEach(desk::drain);
+        for (PipelineEffect effect : step(led, new PipelineInput.OfferTasks(1_000)).effects()) {
+            if (effect instanceof PipelineEffect.SendTasks(List<Task> tasks)) {
+                for (Task task : tasks) {
+                    step(
+                            led,
+                            new PipelineInput.Extend(task.worker(), task.token(), Long.MAX_VALUE));
+                }
+            }
+        }
+        absent.forEach(worker -> step(led, new PipelineInput.WorkerDraining(worker)));
     }
 
     private void trimToSnapshot(ReplicaLog log) {

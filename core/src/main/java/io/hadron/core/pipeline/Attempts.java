@@ -1,0 +1,221 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.MachineClock;
+import io.hadron.core.model.Backoff;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.PipelineEntry.Completed;
+import io.hadron.core.pipeline.PipelineEntry.Failed;
+import io.hadron.core.pipeline.PipelineEntry.GivenUp;
+import io.hadron.core.pipeline.PipelineEntry.Out;
+import io.hadron.core.pipeline.PipelineEntry.Ref;
+import io.hadron.core.pipeline.PipelineEntry.Taken;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the begin and the end of attempts, from the reports of workers and from time limits. Only
+ * a report about a live offer changes the state, so a stage completes once.
+ */
+final class Attempts {
+    private static final Retry AT_ONCE = new Retry.After(0);
+
+    private final Crews crews;
+    private final OpenRecord record;
+    private final MachineClock clock;
+    private final TreeSet<Offer> running =
+            new TreeSet<>(
+                    Comparator.<Offer>comparingLong(offer -> offer.deadlineMs)
+                            .thenComparingLong(offer -> offer.token));
+
+    Attempts(Crews crews, OpenRecord record, MachineClock clock) {
+        this.crews = crews;
+        this.record = record;
+        this.clock = clock;
+    }
+
+    PipelineStep report(PipelineInput.Report report) {
+        Worker worker = report.worker();
+        if (report instanceof PipelineInput.TakeDurably && worker.isPaused()) {
+            giveBack(worker, report.token());
+        }
+        Offer offer = take(worker, report.token());
+        switch (report) {
+            case PipelineInput.Take _ -> {}
+            case PipelineInput.TakeDurably _ -> record.hurry();
+            case PipelineInput.Extend in -> {
+                if (offer != null) {
+                    extend(offer, in.moreMs());
+                }
+            }
+            case PipelineInput.Complete in -> {
+                release(worker, in.token());
+                if (offer != null) {
+                    complete(offer, in);
+                }
+            }
+            case PipelineInput.Fail in -> {
+                release(worker, in.token());
+                if (offer != null) {
+                    fail(offer.ref(), offer.run, in.tookMs(), in.reason(), in.retry());
+                }
+            }
+        }
+        return offer == null ? PipelineStep.STALE : PipelineStep.ACCEPTED;
+    }
+
+    /** Counts the attempt, unless it is counted already. Returns null if the task is stale. */
+    private @Nullable Offer take(Worker worker, long token) {
+        Offer offer = crews.live(worker, token);
+        if (offer != null && !offer.isTaken()) {
+            record.decideLazily(new Taken(offer.ref(), clock.nowMs(), worker.name));
+            offer.run.offer = offer; // every entry about a stage ends its offer
+            worker.crew.untaken.remove(offer);
+            limit(offer, clock.nowMs() + offer.run.spec().timeout().toMillis());
+        }
+        return offer;
+    }
+
+    private void extend(Offer offer, long moreMs) {
+        long more = Math.clamp(moreMs, 0, StageSpec.MAX_TIMEOUT.toMillis());
+        limit(offer, Math.max(offer.deadlineMs, clock.nowMs() + more));
+    }
+
+    private void limit(Offer offer, long deadlineMs) {
+        running.remove(offer);
+        offer.deadlineMs = deadlineMs;
+        running.add(offer);
+    }
+
+    private void complete(Offer offer, PipelineInput.Complete report) {
+        List<ByteBuffer> outputs = report.outputs();
+        List<Out> outs = new ArrayList<>(outputs.size());
+        for (int i = 0; i < outputs.size(); i++) {
+            outs.add(new Out(report.targets().get(i), outputs.get(i).remaining()));
+        }
+        record.decide(
+                new Completed(offer.ref(), clock.nowMs(), Math.max(0, report.tookMs()), outs),
+                outputs);
+    }
+
+    private void fail(Ref ref, StageRun run, long tookMs, String reason, Retry retry) {
+        long now = clock.nowMs();
+        long took = Math.max(0, tookMs);
+        String text = shorten(reason);
+        record.decide(
+                switch (run.hasAttemptsLeft() ? retry : new Retry.Never()) {
+                    case Retry.Never _ -> new GivenUp(ref, now, took, text);
+                    case Retry.After(long delayMs) ->
+                            new Failed(ref, now, took, text, dueMs(delayMs));
+                    case Retry.AfterBackOff _ ->
+                            new Failed(ref, now, took, text, dueMs(backOffMs(run)));
+                });
+    }
+
+    private static long backOffMs(StageRun run) {
+        return run.spec().backoff().delayAfter(run.attempts).toMillis();
+    }
+
+    private long dueMs(long delayMs) {
+        return delayMs == 0 ? 0 : clock.nowMs() + Math.min(delayMs, Backoff.LONGEST.toMillis());
+    }
+
+    private static String shorten(String reason) {
+        int length = Math.min(reason.length(), PipelineLimits.REASON_LENGTH);
+        if (length > 0 && Character.isHighSurrogate(reason.charAt(length - 1))) {
+            length--;
+        }
+        return reason.substring(0, length);
+    }
+
+    void giveBack(Worker worker, long token) {
+        Offer offer = crews.live(worker, token);
+        if (offer != null && offer.isTaken()) {
+            return;
+        }
+        if (offer != null) {
+            offer.run.offer = null;
+            worker.crew.pipeline.queue(offer.run).queue(offer.run);
+        }
+        release(worker, token);
+    }
+
+    /** Frees the place of a task at its worker, even if the task is stale. */
+    private void release(Worker worker, long token) {
+        Offer offer = worker.held.remove(token);
+        if (offer != null) {
+            worker.heldBytes -= offer.bytes;
+            running.remove(offer);
+            worker.crew.untaken.remove(offer);
+        }
+    }
+
+    /** Ends the tasks of a worker that is gone. */
+    void takeBackAll(Worker worker) {
+        for (long token : List.copyOf(worker.held.keySet())) {
+            Offer offer = crews.live(worker, token);
+            if (offer != null && offer.isTaken()) {
+                release(worker, token);
+                interrupt(offer.ref(), offer.run, "the worker is gone");
+            } else {
+                giveBack(worker, token);
+            }
+        }
+    }
+
+    /** Ends the attempts that were running under the previous leader. */
+    void failInherited(Pipeline pipeline) {
+        for (StageRun run : taken(pipeline)) {
+            // A dead letter of a parallel stage may have ended the instance.
+            if (run.equals(run.instance.runs[run.stage])) {
+                Ref ref = new Ref(pipeline.id, run.instance.offset, run.stage);
+                interrupt(ref, run, "the partition got a new leader");
+            }
+        }
+    }
+
+    private static List<StageRun> taken(Pipeline pipeline) {
+        List<StageRun> taken = new ArrayList<>();
+        for (Instance instance : pipeline.instances.all.values()) {
+            for (StageRun run : instance.runs) {
+                if (run != null && run.state == StageRun.State.TAKEN) {
+                    taken.add(run);
+                }
+            }
+        }
+        return taken;
+    }
+
+    private void interrupt(Ref ref, StageRun run, String reason) {
+        fail(ref, run, clock.nowMs() - run.dueMs, reason, AT_ONCE);
+    }
+
+    /** Forgets the attempts of a pipeline that is removed. */
+    void dismiss(ObjectId pipeline) {
+        running.removeIf(offer -> offer.worker.pipeline().equals(pipeline));
+    }
+
+    /** Ends the attempts whose time is over. */
+    void expire() {
+        while (nextDeadlineMs() <= clock.nowMs()) {
+            Offer offer = running.removeFirst();
+            if (offer.isLive()) {
+                fail(
+                        offer.ref(),
+                        offer.run,
+                        offer.deadlineMs - offer.run.dueMs,
+                        "no result within the time limit",
+                        new Retry.AfterBackOff());
+            }
+        }
+    }
+
+    /** Returns the machine's time at which the next time limit ends, or {@link Long#MAX_VALUE}. */
+    long nextDeadlineMs() {
+        return running.isEmpty() ? Long.MAX_VALUE : running.first().deadlineMs;
+    }
+}

@@ -1,0 +1,76 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.MachineClock;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.PipelineEntry.Reading;
+import io.hadron.core.pipeline.PipelineEntry.Started;
+import io.hadron.core.pipeline.PipelineEntry.Unmatched;
+import io.hadron.core.pipeline.PipelineEntry.Upgraded;
+import io.hadron.core.pipeline.PipelineEntry.Woken;
+import java.util.List;
+
+/** Decides the entries for the events of the input, and for the ends of their delays. */
+final class Intake {
+    private final PipelineState state;
+    private final OpenRecord record;
+    private final MachineClock clock;
+
+    Intake(PipelineState state, OpenRecord record, MachineClock clock) {
+        this.state = state;
+        this.record = record;
+        this.clock = clock;
+    }
+
+    /** The new position and the events are one entry, so a crash repeats or skips no event. */
+    void read(PipelineInput.RangeRead range, long driverMs) {
+        if (range.events().isEmpty()) {
+            pass(range.pipeline(), range.from(), range.to(), Reading.READ);
+        } else {
+            // An event whose delay is over keeps its place among the events of its key.
+            List<InputEvent> events =
+                    state.upgraded
+                            ? range.events().stream().map(event -> event.at(driverMs)).toList()
+                            : range.events();
+            record.decide(
+                    new Started(
+                            range.pipeline(),
+                            clock.nowMs(),
+                            range.from(),
+                            range.to(),
+                            Reading.READ,
+                            events),
+                    range.bytes());
+        }
+        if (state.upgraded && range.unmatched() > 0) {
+            record.decideLazily(new Unmatched(range.pipeline(), range.unmatched()));
+        }
+    }
+
+    /** Passes offsets that start no instance. */
+    void pass(ObjectId pipeline, long from, long to, Reading reading) {
+        record.decideLazily(new Started(pipeline, clock.nowMs(), from, to, reading, List.of()));
+    }
+
+    void upgrade(long driverMs) {
+        if (state.isUsed() && !state.upgraded) {
+            record.decide(new Upgraded(driverMs, clock.nowMs()));
+        }
+    }
+
+    void wake(long wallMs) {
+        for (Pipeline pipeline : state.pipelines.values()) {
+            if (pipeline.instances.nextWakeMs() <= wallMs) {
+                record.decide(new Woken(pipeline.id, wallMs, clock.nowMs()));
+            }
+        }
+    }
+
+    /** Returns the wall time at which the next delay ends, or {@link Long#MAX_VALUE}. */
+    long nextWakeMs() {
+        long next = Long.MAX_VALUE;
+        for (Pipeline pipeline : state.pipelines.values()) {
+            next = Math.min(next, pipeline.instances.nextWakeMs());
+        }
+        return next;
+    }
+}

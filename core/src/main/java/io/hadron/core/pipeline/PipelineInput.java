@@ -1,0 +1,145 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.TargetPartition;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An input of {@link PipelineMachine#step}. A pipeline that an input names must exist, unless the
+ * input says otherwise. Buffers must stay unchanged until the open record is sealed.
+ */
+public sealed interface PipelineInput {
+    /**
+     * Adds a pipeline or a newer revision. A revision that is not newer is ignored.
+     *
+     * @param start the first offset that a new pipeline reads
+     */
+    record Define(PipelineInfo info, @Nullable TargetPartition deadLetter, long start)
+            implements PipelineInput {}
+
+    /** Deletes a pipeline with its instances. Its committed outputs still go out. */
+    record Remove(ObjectId pipeline) implements PipelineInput {}
+
+    /** Begins the rules of feature level 7, unless they apply already. */
+    record Upgrade() implements PipelineInput {}
+
+    /** A paused pipeline offers no tasks, and has no room for events. */
+    record SetPaused(ObjectId pipeline, boolean paused) implements PipelineInput {}
+
+    /**
+     * Retries, cancels or reruns an instance. It may be {@link PipelineOutcome.Refused}.
+     *
+     * @param stage empty = all stages
+     * @param who the operator's client, for the timeline
+     */
+    record OrderGiven(
+            PipelineEntry.Order order, ObjectId pipeline, long offset, String stage, String who)
+            implements PipelineInput {}
+
+    /**
+     * Offsets of the input were read, from the head or from the start of an undecided range. Each
+     * event starts an instance.
+     *
+     * @param bytes one buffer for each event
+     * @param unmatched the number of records in the range that matched no trigger
+     */
+    record RangeRead(
+            ObjectId pipeline,
+            long from,
+            long to,
+            List<InputEvent> events,
+            List<ByteBuffer> bytes,
+            long unmatched)
+            implements PipelineInput {}
+
+    /** Offsets of the input belong to an open transaction. They are read when it has ended. */
+    record RangeUndecided(ObjectId pipeline, long from, long to) implements PipelineInput {}
+
+    /** Retention has deleted offsets of the input before they were read. */
+    record RangeLost(ObjectId pipeline, long from, long to) implements PipelineInput {}
+
+    /**
+     * Ends the attempts and the delays of events whose time is over. Delays follow the wall clock.
+     *
+     * @param wallAheadMs how far the wall clock is ahead of the driver's clock; negative if behind
+     */
+    record TimePassed(long wallAheadMs) implements PipelineInput {}
+
+    /**
+     * Ends the back-offs up to a time, so that {@link PipelineView#stages} is exact. {@link
+     * OfferTasks} does so only for the stages that can get tasks.
+     */
+    record EndBackOffs(ObjectId pipeline, long untilMs) implements PipelineInput {}
+
+    /** Gives tasks to the workers that have room, about {@code most} at most. */
+    record OfferTasks(int most) implements PipelineInput {}
+
+    /**
+     * Adds a worker that holds up to {@code window} tasks. It is refused if the pipeline is
+     * unknown, or no revision has the stage.
+     */
+    record WorkerJoined(ObjectId pipeline, String stage, String name, int window)
+            implements PipelineInput {}
+
+    /** The worker wants no further tasks. It may still report on the tasks that it holds. */
+    record WorkerDraining(Worker worker) implements PipelineInput {}
+
+    /** Removes a worker. Its tasks go to other workers at once. */
+    record WorkerLeft(Worker worker) implements PipelineInput {}
+
+    /** Returns a task that the worker has not run. A taken task ends by its time limit instead. */
+    record GiveBack(Worker worker, long token) implements PipelineInput {}
+
+    /**
+     * A worker's report on a task. The first one counts the attempt. The outcome is {@link
+     * PipelineOutcome.Stale} if the task is no longer with the worker.
+     */
+    sealed interface Report extends PipelineInput {
+        Worker worker();
+
+        long token();
+    }
+
+    /** The worker has begun the task. */
+    record Take(Worker worker, long token) implements Report {}
+
+    /**
+     * The worker begins when the take is committed. In a pause the task goes back without an
+     * attempt.
+     */
+    record TakeDurably(Worker worker, long token) implements Report {}
+
+    /** Gives the attempt at least this much time from now on. */
+    record Extend(Worker worker, long token, long moreMs) implements Report {}
+
+    /**
+     * Completes the stage. The outputs of a stale task appear nowhere.
+     *
+     * @param targets one for each declared output, in order
+     * @param outputs the bytes of these outputs
+     */
+    record Complete(
+            Worker worker,
+            long token,
+            long tookMs,
+            List<TargetPartition> targets,
+            List<ByteBuffer> outputs)
+            implements Report {}
+
+    /** Ends the attempt as failed. */
+    record Fail(Worker worker, long token, long tookMs, String reason, Retry retry)
+            implements Report {}
+
+    /** The oldest batch of a lane is committed in its partition. Its offset may be unknown. */
+    record BatchPlaced(TargetPartition target, OptionalLong baseOffset) implements PipelineInput {}
+
+    /** Forgets the oldest ended instances beyond this number. Ignored before {@link Upgrade}. */
+    record ShortenHistory(ObjectId pipeline, int kept) implements PipelineInput {}
+
+    /** Logs the payloads of an instance again, unless they have changed or are gone. */
+    record MovePayloads(PayloadMove move, List<ByteBuffer> bytes) implements PipelineInput {}
+}

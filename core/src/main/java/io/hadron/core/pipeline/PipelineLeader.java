@@ -1,0 +1,143 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.MachineClock;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.pipeline.PipelineEntry.Reading;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * The deciding side of the machine, for one term. It passes each input to the part that decides it.
+ */
+final class PipelineLeader {
+    private final PipelineState state;
+    private final Crews crews;
+    private final OpenRecord record;
+    private final long term;
+    private final int batchBytes;
+    private final MachineClock clock;
+    private final Intake intake;
+    private final TaskOffers offers;
+    private final Attempts attempts;
+    private final Orders orders;
+
+    PipelineLeader(
+            PipelineState state,
+            Crews crews,
+            OpenRecord record,
+            long term,
+            int batchBytes,
+            long driverMs) {
+        this.state = state;
+        this.crews = crews;
+        this.record = record;
+        this.term = term;
+        this.batchBytes = batchBytes;
+        this.clock = new MachineClock(state.lastMs, driverMs);
+        this.intake = new Intake(state, record, clock);
+        this.offers = new TaskOffers(state, crews, clock);
+        this.attempts = new Attempts(crews, record, clock);
+        this.orders = new Orders(state, record, clock);
+    }
+
+    /** Logs the term, unless the partition has never had a pipeline. */
+    void takeOver() {
+        if (state.isUsed()) {
+            begin();
+            state.pipelines.values().forEach(attempts::failInherited);
+        }
+    }
+
+    private void begin() {
+        record.decide(new PipelineEntry.Begun(term, clock.nowMs(), batchBytes));
+    }
+
+    PipelineStep step(PipelineInput input, long driverMs) {
+        clock.advance(driverMs);
+        PipelineStep step = PipelineStep.ACCEPTED;
+        switch (input) {
+            case PipelineInput.Report in -> step = attempts.report(in);
+            case PipelineInput.GiveBack in -> attempts.giveBack(in.worker(), in.token());
+            case PipelineInput.OfferTasks in -> step = offers.offer(in.most());
+            case PipelineInput.EndBackOffs in -> offers.endBackOffs(in.pipeline(), in.untilMs());
+            case PipelineInput.TimePassed in -> {
+                attempts.expire();
+                clock.wallAhead(in.wallAheadMs());
+                intake.wake(clock.driverToWall(driverMs));
+            }
+            case PipelineInput.RangeRead in -> intake.read(in, driverMs);
+            case PipelineInput.RangeUndecided in ->
+                    intake.pass(in.pipeline(), in.from(), in.to(), Reading.UNDECIDED);
+            case PipelineInput.RangeLost in ->
+                    intake.pass(in.pipeline(), in.from(), in.to(), Reading.LOST);
+            case PipelineInput.Upgrade _ -> intake.upgrade(driverMs);
+            case PipelineInput.BatchPlaced in ->
+                    record.decideLazily(new PipelineEntry.Placed(in.target(), in.baseOffset()));
+            case PipelineInput.WorkerJoined in -> step = crews.join(in);
+            case PipelineInput.WorkerDraining in -> in.worker().window = 0;
+            case PipelineInput.WorkerLeft in -> {
+                attempts.takeBackAll(in.worker());
+                crews.leave(in.worker());
+            }
+            case PipelineInput.OrderGiven in -> step = orders.order(in);
+            case PipelineInput.SetPaused in -> orders.pause(in);
+            case PipelineInput.Define in -> define(in);
+            case PipelineInput.Remove in -> step = remove(in.pipeline());
+            case PipelineInput.ShortenHistory in -> shortenHistory(in.pipeline(), in.kept());
+            case PipelineInput.MovePayloads in -> move(in.move(), in.bytes());
+        }
+        return step;
+    }
+
+    private void define(PipelineInput.Define input) {
+        PipelineInfo info = input.info();
+        if (!state.isNewer(info.id(), info.meta().revision())) {
+            return;
+        }
+        if (!state.isUsed()) {
+            begin();
+        }
+        record.decide(
+                new PipelineEntry.Defined(
+                        info.id(),
+                        info.name().toString(),
+                        info.meta().revision(),
+                        info.spec(),
+                        input.deadLetter(),
+                        input.start(),
+                        clock.nowMs()));
+    }
+
+    private PipelineStep remove(ObjectId id) {
+        String name = state.require(id).name;
+        crews.dismiss(id);
+        attempts.dismiss(id);
+        record.decide(new PipelineEntry.Removed(id));
+        return PipelineStep.accepted(new PipelineEffect.DismissWorkers(id, name));
+    }
+
+    private void shortenHistory(ObjectId id, int kept) {
+        if (state.upgraded && state.require(id).instances.history.size() > kept) {
+            record.decideLazily(new PipelineEntry.Forgotten(id, kept));
+        }
+    }
+
+    private void move(PayloadMove move, List<ByteBuffer> bytes) {
+        Pipeline pipeline = state.pipelines.get(move.pipeline());
+        Instance instance = pipeline == null ? null : pipeline.instances.all.get(move.offset());
+        if (instance != null && instance.blobs().equals(move.blobs())) {
+            record.decide(new PipelineEntry.Moved(move.pipeline(), move.offset()), bytes);
+        }
+    }
+
+    /** Returns a time of the driver's clock. */
+    long nextDeadlineMs() {
+        long machineMs = Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs());
+        return Math.min(clock.toDriver(machineMs), clock.wallToDriver(intake.nextWakeMs()));
+    }
+
+    boolean isSealed() {
+        return record.bytes() == 0;
+    }
+}

@@ -1,0 +1,28 @@
+package io.hadron.core.pipeline;
+
+/**
+ * The answer to an input. A client may hear of a change once the urgent entries so far are
+ * committed.
+ */
+public sealed interface PipelineOutcome {
+    /** The input has taken effect, or there was nothing to do. */
+    record Accepted() implements PipelineOutcome {}
+
+    /** A worker was added. Later inputs name it by this handle. */
+    record Joined(Worker worker) implements PipelineOutcome {}
+
+    /** The task of a report is no longer with its worker. The stored state is unchanged. */
+    record Stale() implements PipelineOutcome {}
+
+    /** An order or a worker was refused. Nothing has changed. */
+    record Refused(Refusal reason) implements PipelineOutcome {}
+
+    enum Refusal {
+        UNKNOWN_INSTANCE,
+        UNKNOWN_STAGE,
+        NOT_PARKED,
+        ENDED,
+        OPEN,
+        TRUNCATED
+    }
+}

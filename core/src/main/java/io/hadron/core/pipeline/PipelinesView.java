@@ -1,0 +1,106 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.PipelineEntry.Ref;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pipelines of a partition, for reading. A leader's view includes entries that are not
+ * committed.
+ */
+public final class PipelinesView {
+    private final PipelineState state;
+    private final Crews crews;
+
+    /** A task that is live, with its stage as its revision declares it. */
+    public record Held(Ref ref, StageSpec spec, long keyHash) {}
+
+    PipelinesView(PipelineState state, Crews crews) {
+        this.state = state;
+        this.crews = crews;
+    }
+
+    /**
+     * Tells whether the partition has ever had a pipeline. If not, the machine has nothing to
+     * store.
+     */
+    public boolean isUsed() {
+        return state.isUsed();
+    }
+
+    /** Returns the ids of all pipelines, ascending. */
+    public Set<ObjectId> ids() {
+        return Collections.unmodifiableSet(state.pipelines.keySet());
+    }
+
+    /** Returns a pipeline, or null if it does not exist. */
+    public @Nullable PipelineView pipeline(ObjectId id) {
+        Pipeline pipeline = state.pipelines.get(id);
+        return pipeline == null ? null : new PipelineView(pipeline, state.outputs, crews);
+    }
+
+    /** Returns a task of a worker, or null if the task is stale. */
+    public @Nullable Held held(Worker worker, long token) {
+        Offer offer = crews.live(worker, token);
+        return offer == null
+                ? null
+                : new Held(offer.ref(), offer.run.spec(), offer.run.instance.keyHash);
+    }
+
+    /** Returns the number of tasks whose end the workers have not reported. */
+    public int heldTasks() {
+        return crews.all().stream()
+                .flatMap(crew -> crew.workers.stream())
+                .mapToInt(worker -> worker.held.size())
+                .sum();
+    }
+
+    public boolean hasOutputs() {
+        return !state.outputs.busy.isEmpty();
+    }
+
+    /** Returns the lanes that have batches to send. */
+    public List<OutputLane> lanes() {
+        return List.copyOf(state.outputs.busy.values());
+    }
+
+    /** Tells whether all outputs of a stage are in their streams. */
+    public boolean isPlaced(Ref ref, List<TargetPartition> targets) {
+        for (TargetPartition target : targets) {
+            OutputLane lane = state.outputs.busy.get(target);
+            if (lane != null
+                    && lane.batches.stream()
+                            .flatMap(batch -> batch.outputs.stream())
+                            .anyMatch(output -> output.ref().equals(ref))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Returns instances whose payloads keep a large and mostly unused part of the log from being
+     * trimmed; at most {@code most}.
+     */
+    public List<PayloadMove> toMove(long slackBytes, int most) {
+        long below = state.payloads.moveBelow(slackBytes);
+        List<PayloadMove> moves = new ArrayList<>();
+        for (Pipeline pipeline : below == 0 ? List.<Pipeline>of() : state.pipelines.values()) {
+            for (Instance instance : pipeline.instances.all.values()) {
+                // The event is the oldest payload of an instance.
+                if (instance.root.logOffset() >= 0
+                        && instance.root.span.position < below
+                        && moves.size() < most) {
+                    moves.add(new PayloadMove(pipeline.id, instance.offset, instance.blobs()));
+                }
+            }
+        }
+        return moves;
+    }
+}

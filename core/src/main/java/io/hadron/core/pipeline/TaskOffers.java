@@ -1,0 +1,159 @@
+package io.hadron.core.pipeline;
+
+import io.hadron.core.machine.MachineClock;
+import io.hadron.core.model.ObjectId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Chooses the workers for the stages that are ready. Offers are not logged: an attempt counts when
+ * the worker takes the task.
+ */
+final class TaskOffers {
+    /** A task that has not been taken for this long goes to a worker that has nothing to do. */
+    private static final long STEAL_MS = 2_000;
+
+    private static final long STEAL_CHECK_MS = 500;
+
+    private final PipelineState state;
+    private final Crews crews;
+    private final MachineClock clock;
+    private long nextToken = 1;
+
+    TaskOffers(PipelineState state, Crews crews, MachineClock clock) {
+        this.state = state;
+        this.crews = crews;
+        this.clock = clock;
+    }
+
+    /** Each crew gets an equal share of the limit. */
+    PipelineStep offer(int most) {
+        long now = clock.nowMs();
+        int share = Math.max(1, most / Math.max(1, crews.all().size()));
+        List<Task> tasks = new ArrayList<>();
+        boolean more = false;
+        for (Crew crew : crews.all()) {
+            StageQueue queue = crew.queue();
+            if (queue != null) {
+                queue.promote(now);
+                steal(crew, queue, now, tasks);
+                more |= offerDue(crew, queue, share, tasks) == share;
+            }
+        }
+        if (tasks.isEmpty()) {
+            return PipelineStep.ACCEPTED;
+        }
+        PipelineEffect send = new PipelineEffect.SendTasks(tasks);
+        return more
+                ? PipelineStep.accepted(send, new PipelineEffect.OfferAgain())
+                : PipelineStep.accepted(send);
+    }
+
+    /** Returns the number of tasks that it has added. */
+    private int offerDue(Crew crew, StageQueue queue, int most, List<Task> tasks) {
+        int count = 0;
+        Worker worker;
+        while (count < most
+                && !queue.due.isEmpty()
+                && !state.outputs.holdsBack(queue.due.first().spec())
+                && (worker = crew.next()) != null) {
+            tasks.add(offerTo(worker, queue.due.removeFirst(), clock.nowMs()));
+            count++;
+        }
+        return count;
+    }
+
+    private Task offerTo(Worker worker, StageRun run, long now) {
+        Instance instance = run.instance;
+        List<Blob> inputs = instance.inputs(run.stage);
+        long bytes = 0;
+        for (Blob input : inputs) {
+            bytes += input.size();
+        }
+        Offer offer = new Offer(nextToken++, worker, run, now, bytes);
+        run.offer = offer;
+        worker.held.put(offer.token, offer);
+        worker.heldBytes += bytes;
+        worker.crew.untaken.add(offer);
+        boolean confirm = run.attempts > 0 || run.offeredBefore;
+        run.offeredBefore = true;
+        return new Task(
+                worker,
+                offer.token,
+                instance.offset,
+                instance.run,
+                run.attempts + 1,
+                confirm,
+                instance.keyHash,
+                instance.graph,
+                run.stage,
+                inputs);
+    }
+
+    /**
+     * Moves old offers from busy workers to idle ones. A worker that looks idle may be busy with
+     * another partition, so a task moves on until it is taken. It visits each worker once within
+     * its time limit, so that busy workers cannot pass it back and forth.
+     */
+    private void steal(Crew crew, StageQueue queue, long now, List<Task> tasks) {
+        if (crew.workers.size() < 2 || !queue.due.isEmpty()) {
+            return;
+        }
+        List<Worker> idle = new ArrayList<>();
+        for (Worker worker : crew.workers) {
+            if (worker.held.isEmpty() && worker.hasRoom()) {
+                idle.add(worker);
+            }
+        }
+        for (Offer offer : idle.isEmpty() ? List.<Offer>of() : oldOffers(crew, now)) {
+            boolean again = now - offer.offeredMs >= offer.run.spec().timeout().toMillis();
+            List<Worker> passed = new ArrayList<>(again ? List.of() : offer.passed);
+            Worker next =
+                    idle.stream().filter(other -> !passed.contains(other)).findFirst().orElse(null);
+            if (next != null) {
+                idle.remove(next);
+                crew.untaken.remove(offer);
+                passed.add(offer.worker);
+                tasks.add(offerTo(next, offer.run, now));
+                Objects.requireNonNull(offer.run.offer).passed = passed;
+            }
+        }
+    }
+
+    /** A task that has moved needs a confirmed take, so it can safely move again soon. */
+    private List<Offer> oldOffers(Crew crew, long now) {
+        List<Offer> old = new ArrayList<>();
+        for (Offer offer : crew.untaken) {
+            long age = now - offer.offeredMs;
+            if (age < STEAL_CHECK_MS) {
+                break;
+            }
+            if (offer.isLive()
+                    && (age >= STEAL_MS || !offer.passed.isEmpty())
+                    && !state.outputs.holdsBack(offer.run.spec())) {
+                old.add(offer);
+            }
+        }
+        return old;
+    }
+
+    void endBackOffs(ObjectId pipeline, long untilMs) {
+        state.require(pipeline).stages.values().forEach(queue -> queue.promote(untilMs));
+    }
+
+    /** Returns the machine's next time at which {@link #offer} has something to do. */
+    long nextDeadlineMs() {
+        long next = Long.MAX_VALUE;
+        for (Crew crew : crews.all()) {
+            StageQueue queue = crew.queue();
+            if (queue != null && !queue.later.isEmpty()) {
+                next = Math.min(next, queue.later.first().dueMs);
+            }
+            if (queue != null && crew.workers.size() > 1 && !crew.untaken.isEmpty()) {
+                next = Math.min(next, (clock.nowMs() / STEAL_CHECK_MS + 1) * STEAL_CHECK_MS);
+            }
+        }
+        return next;
+    }
+}
