@@ -1,15 +1,11 @@
 package io.hadron.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.admin.AuditEntry;
-import io.hadron.operations.Json;
-import io.hadron.operations.OperationFailure;
-import java.time.temporal.ChronoUnit;
+import io.hadron.operations.cluster.ClusterOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,21 +35,8 @@ final class AuditCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        if (limit < 1) {
-            throw OperationFailure.usage("--limit must be at least 1", "hadron cluster audit");
-        }
-        session.output()
-                .rows(session.admin().audit(limit).stream().map(AuditCommand::row).toList(), TABLE);
-        return ExitCode.OK;
-    }
 
-    static ObjectNode row(AuditEntry entry) {
-        return Json.object()
-                .put("time", entry.time().truncatedTo(ChronoUnit.MILLIS).toString())
-                .put("version", entry.version())
-                .put("by", entry.by())
-                .put("action", entry.action())
-                .put("text", entry.text())
-                .put("reason", entry.reason());
+        session.output().rows(ClusterOperations.audit(session, limit), TABLE);
+        return ExitCode.OK;
     }
 }

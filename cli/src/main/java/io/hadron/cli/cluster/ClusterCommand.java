@@ -8,6 +8,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Json;
+import io.hadron.operations.cluster.ClusterOperations;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,7 +32,7 @@ public final class ClusterCommand {
     static final class Status extends CliCommand {
         @Override
         protected int run(Session session) {
-            session.output().object(ClusterJson.of(session.admin().status()), Status::text);
+            session.output().object(ClusterOperations.status(session), Status::text);
             return ExitCode.OK;
         }
 
@@ -58,7 +59,7 @@ public final class ClusterCommand {
                     + ", unavailable "
                     + groups.path("unavailable").asText()
                     + "\n\n"
-                    + ClusterJson.NODES.render(rows(status.path("nodes")))
+                    + ClusterTables.NODES.render(rows(status.path("nodes")))
                     + troubles(rows(groups.path("troubles")));
         }
 
@@ -71,7 +72,7 @@ public final class ClusterCommand {
         }
 
         private static String troubles(List<JsonNode> troubles) {
-            return troubles.isEmpty() ? "" : "\n" + ClusterJson.TROUBLES.render(troubles);
+            return troubles.isEmpty() ? "" : "\n" + ClusterTables.TROUBLES.render(troubles);
         }
 
         private static String orNone(String text) {
@@ -79,7 +80,7 @@ public final class ClusterCommand {
         }
 
         private static String texts(JsonNode array) {
-            return String.join(", ", rows(array).stream().map(JsonNode::asText).toList());
+            return String.join(", ", Json.texts(array));
         }
 
         private static List<JsonNode> rows(JsonNode array) {
@@ -97,46 +98,32 @@ public final class ClusterCommand {
                 "The cluster also does this by itself, but only while it is quiet."
             })
     static final class Rebalance extends CliCommand {
-        private static final long PAUSE_MS = 300;
 
         @Option(names = "--no-wait", description = "Start the moves and do not wait.")
         private boolean noWait;
 
         @Override
         protected int run(Session session) throws InterruptedException {
-            int moves = session.admin().rebalance();
-            if (moves > 0) {
-                session.say(Draining.MOVED_LEADERS);
-            }
-            int sum = moves;
             Reminder reminder = new Reminder(session);
-            try (Progress progress =
-                    new Progress(
-                            session.env().err(),
-                            session.env().terminals().err(),
-                            "rebalancing",
-                            -1)) {
-                while (!noWait && (moves > 0 || isCopying(session))) {
-                    Thread.sleep(PAUSE_MS);
-                    moves = session.admin().rebalance();
-                    sum += moves;
-                    progress.at(sum, "changes");
-                    reminder.waitingWithoutBar("Rebalancing: " + sum + " changes so far");
-                }
+            ObjectNode result;
+            try (Progress progress = session.progress("rebalancing", -1)) {
+                result =
+                        noWait
+                                ? ClusterOperations.rebalance(session)
+                                : ClusterOperations.rebalanceAndWait(
+                                        session,
+                                        sum -> {
+                                            progress.at(sum, "changes");
+                                            reminder.waitingWithoutBar(
+                                                    "Rebalancing: " + sum + " changes so far");
+                                        });
             }
-            int changes = sum;
+            int changes = result.path("changes").asInt();
             session.output()
                     .object(
-                            Json.object()
-                                    .put("changes", changes)
-                                    .put("done", !noWait || changes == 0),
-                            row -> changes == 0 ? "nothing to move\n" : changes + " changes\n");
+                            result,
+                            _ -> changes == 0 ? "nothing to move\n" : changes + " changes\n");
             return ExitCode.OK;
-        }
-
-        private static boolean isCopying(Session session) {
-            return session.admin().status().nodes().stream()
-                    .anyMatch(node -> node.state().equals("up") && node.learners() > 0);
         }
     }
 }

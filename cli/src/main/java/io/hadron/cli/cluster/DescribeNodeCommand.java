@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.HadronException;
-import io.hadron.client.admin.NodeRole;
-import io.hadron.proto.ErrorCode;
+import io.hadron.operations.cluster.NodeOperations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -24,10 +22,8 @@ import picocli.CommandLine.Parameters;
 final class DescribeNodeCommand extends CliCommand {
     static final int SHOWN = 20;
 
-    /** The node's fields that count control groups, with the title and the role of each. */
-    private static final Map<String, Sort> SORTS = sorts();
-
-    private record Sort(String title, NodeRole role) {}
+    /** The node's fields that count control groups, with the title of each. */
+    private static final Map<String, String> TITLES = titles();
 
     @Parameters(paramLabel = "ID", description = "The node.")
     private String id = "";
@@ -35,35 +31,20 @@ final class DescribeNodeCommand extends CliCommand {
     @Option(names = "--all", description = "List all control groups in a table, too.")
     private boolean all;
 
-    private static Map<String, Sort> sorts() {
-        Map<String, Sort> sorts = new LinkedHashMap<>();
-        sorts.put("onlyCopies", new Sort("only copies", NodeRole.ONLY_COPY));
-        sorts.put("stopped", new Sort("stopped replicas", NodeRole.STOPPED));
-        sorts.put("learners", new Sort("replicas that are catching up", NodeRole.LEARNER));
-        sorts.put("leaders", new Sort("leader of", NodeRole.LEADER));
-        return sorts;
+    private static Map<String, String> titles() {
+        Map<String, String> titles = new LinkedHashMap<>();
+        titles.put("onlyCopies", "only copies");
+        titles.put("stopped", "stopped replicas");
+        titles.put("learners", "replicas that are catching up");
+        titles.put("leaders", "leader of");
+        return titles;
     }
 
     @Override
     protected int run(Session session) {
-        ObjectNode node = ClusterJson.described(Nodes.find(session, id));
         int limit = all || !session.output().isTable() ? Integer.MAX_VALUE : SHOWN;
-        try {
-            ObjectNode groups = node.objectNode();
-            SORTS.forEach((field, sort) ->
-                    ClusterJson.texts(
-                            groups.putArray(field),
-                            session.admin().nodeGroups(id, sort.role(), limit).stream()
-                                    .map(group -> group.name())
-                                    .toList()));
-            node.set("groups", groups);
-        } catch (HadronException.Defect e) {
-            if (e.code() != ErrorCode.UNKNOWN_METHOD) {
-                throw e;
-            }
-            session.say("the answering node is too old to list control groups");
-        }
-        session.output().object(node, DescribeNodeCommand::text);
+        session.output()
+                .object(NodeOperations.describe(session, id, limit), DescribeNodeCommand::text);
         return ExitCode.OK;
     }
 
@@ -79,10 +60,10 @@ final class DescribeNodeCommand extends CliCommand {
                                                 ? field.getValue().asText()
                                                 : field.getValue().toString())
                                 .append('\n'));
-        SORTS.forEach((field, sort) -> {
+        TITLES.forEach((field, title) -> {
             JsonNode names = node.path("groups").path(field);
             if (!names.isEmpty()) {
-                out.append('\n').append(sort.title()).append(":\n");
+                out.append('\n').append(title).append(":\n");
                 names.forEach(name -> out.append("  ").append(name.asText()).append('\n'));
                 int more = node.path(field).asInt() - names.size();
                 if (more > 0) {

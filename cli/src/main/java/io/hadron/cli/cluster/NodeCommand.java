@@ -2,18 +2,19 @@ package io.hadron.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.Progress;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
-import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.operations.Json;
-import io.hadron.operations.OperationFailure;
+import io.hadron.operations.cluster.Draining;
+import io.hadron.operations.cluster.NodeOperations;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,9 +38,7 @@ public final class NodeCommand {
     static final class ListNodes extends CliCommand {
         @Override
         protected int run(Session session) {
-            List<ObjectNode> rows =
-                    session.admin().status().nodes().stream().map(ClusterJson::of).toList();
-            session.output().rows(rows, ClusterJson.NODES);
+            session.output().rows(NodeOperations.list(session), ClusterTables.NODES);
             return ExitCode.OK;
         }
     }
@@ -63,41 +62,45 @@ public final class NodeCommand {
 
         @Override
         protected int run(Session session) throws InterruptedException {
-            if (Nodes.find(session, id).leaders() > 0) {
-                session.say(Draining.MOVED_LEADERS);
-            }
-            if (noWait) {
-                return show(session, session.admin().nodeMode(id, NodeMode.DRAINING), false);
-            }
-            Duration given = session.options().timeout();
-            long begun = System.nanoTime();
-            ClusterStatus.Node node =
-                    new Draining(session, id).run(given == null ? PATIENCE : given);
-            session.say(
-                    "drained in " + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");
-            return show(session, node, true);
-        }
-
-        private int show(Session session, ClusterStatus.Node node, boolean done) {
-            boolean empty = node.replicas() == 0 && node.leaders() == 0;
-            ObjectNode row = ClusterJson.of(node).put("empty", empty);
-            session.output().object(row, json -> text(node, empty, done));
+            Draining draining = Draining.start(session, id);
+            session.output()
+                    .object(noWait ? draining.started() : await(session, draining), this::text);
             return ExitCode.OK;
         }
 
-        private String text(ClusterStatus.Node node, boolean empty, boolean done) {
-            if (empty) {
+        private ObjectNode await(Session session, Draining draining) throws InterruptedException {
+            Duration timeout = Objects.requireNonNullElse(session.options().timeout(), PATIENCE);
+            long begun = System.nanoTime();
+            Reminder reminder = new Reminder(session);
+            ObjectNode node;
+            try (Progress progress = session.progress("draining node " + id, draining.total())) {
+                node =
+                        draining.await(
+                                timeout,
+                                (state, done) -> {
+                                    progress.at(done, state);
+                                    reminder.waitingWithoutBar(
+                                            "Draining node " + id + ": " + state);
+                                });
+            }
+            session.say(
+                    "drained in " + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");
+            return node;
+        }
+
+        private String text(ObjectNode node) {
+            if (node.path("empty").asBoolean()) {
                 return "node "
                         + id
                         + " is empty: it can be stopped, or removed with hadron node remove "
                         + id
                         + "\n";
             }
-            return done
+            return !noWait
                     ? "node "
                             + id
                             + " leads nothing and can be stopped; "
-                            + node.replicas()
+                            + node.path("replicas").asInt()
                             + " replicas stay on it, since no other node can take them\n"
                     : "node " + id + " is being drained: see hadron node describe " + id + "\n";
         }
@@ -128,10 +131,10 @@ public final class NodeCommand {
     }
 
     private static int change(Session session, String id, NodeMode mode) {
-        Nodes.find(session, id);
-        ClusterStatus.Node node = session.admin().nodeMode(id, mode);
         session.output()
-                .object(ClusterJson.of(node), row -> "node " + id + " is " + node.mode() + "\n");
+                .object(
+                        NodeOperations.setMode(session, id, mode),
+                        node -> "node " + id + " is " + node.path("mode").asText() + "\n");
         return ExitCode.OK;
     }
 
@@ -160,19 +163,7 @@ public final class NodeCommand {
 
         @Override
         protected int run(Session session) {
-            Map<String, String> place = new TreeMap<>();
-            if (zone != null) {
-                place.put("zone", zone);
-            }
-            if (rack != null) {
-                place.put("rack", rack);
-            }
-            if (place.isEmpty()) {
-                throw OperationFailure.usage(
-                        "there is nothing to set", "name --zone, --rack or both");
-            }
-            Nodes.find(session, id);
-            ObjectNode node = ClusterJson.described(session.admin().nodePlace(id, place));
+            ObjectNode node = NodeOperations.place(session, id, zone, rack);
             session.output().object(node, Place::text);
             return ExitCode.OK;
         }
@@ -221,10 +212,8 @@ public final class NodeCommand {
                         yes,
                         "Remove node " + id + ", including data that no other node has?");
             }
-            List<String> lost = session.admin().removeNode(id, acceptLoss);
-            ObjectNode result = Json.object().put("node", id).put("removed", true);
-            ClusterJson.texts(result.putArray("lost"), lost);
-            session.output().object(result, row -> text(lost));
+            ObjectNode result = NodeOperations.remove(session, id, acceptLoss);
+            session.output().object(result, row -> text(Json.texts(row.path("lost"))));
             return ExitCode.OK;
         }
 

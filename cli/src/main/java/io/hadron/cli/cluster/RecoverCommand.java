@@ -1,13 +1,20 @@
 package io.hadron.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.Column;
+import io.hadron.cli.output.Progress;
+import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
-import io.hadron.client.admin.Recovery;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.cluster.ClusterOperations;
+import io.hadron.operations.cluster.Partition;
+import io.hadron.operations.cluster.Recoveries;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +33,13 @@ import picocli.CommandLine.Parameters;
             "Without --accept-loss, it only shows what would be restored and lost."
         })
 final class RecoverCommand extends CliCommand {
+    private static final Table TABLE =
+            new Table(
+                    Column.text("PARTITION", "partition"),
+                    Column.text("STATE", "state"),
+                    Column.text("TERM", "term"),
+                    Column.text("PROBLEM", "problem"));
+
     @Parameters(
             arity = "0..*",
             paramLabel = "STREAM/PARTITION",
@@ -68,78 +82,83 @@ final class RecoverCommand extends CliCommand {
         }
         Set<Partition> named = new LinkedHashSet<>();
         for (String partition : partitions) {
-            named.add(Partition.parse(session, partition));
+            named.add(parse(session, partition));
         }
-        Nodes.find(session, leader);
         if (named.size() == 1) {
             return one(session, named.iterator().next());
         }
         Recoveries recoveries = new Recoveries(session, leader, named);
         if (!acceptLoss) {
-            return recoveries.foretell();
+            Report<List<ObjectNode>> report = recoveries.foretell();
+            session.output().rows(report.json(), TABLE);
+            session.output().flush();
+            return session.finish(report);
         }
         if (recoveries.isEmpty()) {
-            return recoveries.run(reason);
+            return recover(session, recoveries);
         }
-        session.say(recoveries.text());
+        session.say(TABLE.render(recoveries.foretold()) + recoveries.loss());
         Confirmation.require(
                 session,
                 yes,
                 "Give up acknowledged records that only the other replicas of these "
                         + recoveries.size()
                         + " partitions have?");
-        return new Recoveries(session, leader, named).within(recoveries).run(reason);
+        return recover(session, new Recoveries(session, leader, named).within(recoveries));
+    }
+
+    private int recover(Session session, Recoveries recoveries) {
+        Reminder reminder = new Reminder(session);
+        Report<List<ObjectNode>> report;
+        try (Progress progress = session.progress("recovering", recoveries.size())) {
+            report =
+                    recoveries.run(
+                            reason,
+                            done -> {
+                                progress.at(done, "partitions");
+                                reminder.waitingWithoutBar(
+                                        "Recovering: " + done + " partitions done");
+                            });
+        }
+        return session.print(report, TABLE);
     }
 
     private int one(Session session, Partition partition) {
-        if (acceptLoss) {
-            Confirmation.require(
-                    session,
-                    yes,
-                    "Give up acknowledged records that only the other replicas of "
-                            + partition
-                            + " have?");
-        }
-        Recovery recovery =
-                session.admin()
-                        .recover(partition.stream(), partition.index(), leader, acceptLoss, reason);
+        String question =
+                "Give up acknowledged records that only the other replicas of "
+                        + partition
+                        + " have?";
         ObjectNode result =
-                Json.object()
-                        .put("partition", partition.toString())
-                        .put("leader", leader)
-                        .put("term", recovery.term());
-        ClusterJson.texts(result.putArray("lost"), recovery.lost());
-        session.output()
-                .object(
-                        result,
-                        row ->
-                                partition
-                                        + " is led by node "
-                                        + leader
-                                        + " in term "
-                                        + recovery.term()
-                                        + "\n"
-                                        + String.join("\n", recovery.lost())
-                                        + "\n");
+                ClusterOperations.recover(
+                        session,
+                        partition,
+                        leader,
+                        acceptLoss,
+                        reason,
+                        () -> Confirmation.require(session, yes, question));
+        session.output().object(result, RecoverCommand::text);
         return ExitCode.OK;
     }
 
-    /** A partition of a stream; the stream's name includes its namespace. */
-    record Partition(String stream, int index) {
-        static Partition parse(Session session, String text) {
-            int slash = text.lastIndexOf('/');
-            if (slash < 1 || !text.substring(slash + 1).matches("[0-9]{1,6}")) {
-                throw OperationFailure.usage(
-                        "\"" + text + "\" is not STREAM/PARTITION", "for instance shop/orders/0");
-            }
-            return new Partition(
-                    session.stream(text.substring(0, slash)),
-                    Integer.parseInt(text.substring(slash + 1)));
-        }
+    private static String text(ObjectNode result) {
+        return result.path("partition").asText()
+                + " is led by node "
+                + result.path("leader").asText()
+                + " in term "
+                + result.path("term").asLong()
+                + "\n"
+                + String.join("\n", Json.texts(result.path("lost")))
+                + "\n";
+    }
 
-        @Override
-        public String toString() {
-            return stream + "/" + index;
+    private static Partition parse(Session session, String text) {
+        int slash = text.lastIndexOf('/');
+        if (slash < 1 || !text.substring(slash + 1).matches("[0-9]{1,6}")) {
+            throw OperationFailure.usage(
+                    "\"" + text + "\" is not STREAM/PARTITION", "for instance shop/orders/0");
         }
+        return new Partition(
+                session.stream(text.substring(0, slash)),
+                Integer.parseInt(text.substring(slash + 1)));
     }
 }

@@ -1,15 +1,13 @@
 package io.hadron.cli.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.HadronException;
-import io.hadron.client.admin.LevelChange;
 import io.hadron.operations.Json;
-import io.hadron.operations.OperationFailure;
-import io.hadron.proto.ErrorCode;
+import io.hadron.operations.cluster.ClusterOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,49 +30,36 @@ final class UpgradeCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        LevelChange change = ask(session, true);
-        boolean raise = !dryRun && change.to() > change.from();
-        if (raise) {
-            session.say(text(change, "would go"));
-            Confirmation.require(
-                    session, yes, "Raise the feature level to " + change.to() + " permanently?");
-            change = ask(session, false);
-        }
-        LevelChange done = change;
         ObjectNode result =
-                Json.object().put("from", done.from()).put("to", done.to()).put("dryRun", dryRun);
-        ClusterJson.texts(result.putArray("brings"), done.brings());
-        session.output().object(result, row -> text(done, dryRun ? "would go" : "went") + "\n");
+                ClusterOperations.upgrade(session, dryRun, plan -> confirm(session, plan));
+        session.output().object(result, change -> text(change) + "\n");
         return ExitCode.OK;
     }
 
-    private static LevelChange ask(Session session, boolean dryRun) {
-        try {
-            return session.admin().upgrade(dryRun);
-        } catch (HadronException.Defect e) {
-            if (e.code() != ErrorCode.UNKNOWN_METHOD) {
-                throw e;
-            }
-            throw OperationFailure.failed(
-                    "the answering node is too old for feature levels",
-                    "install the new version on all nodes first: hadron node list");
-        }
+    private void confirm(Session session, ObjectNode plan) {
+        session.say(text(plan));
+        Confirmation.require(
+                session,
+                yes,
+                "Raise the feature level to " + plan.path("to").asInt() + " permanently?");
     }
 
-    static String text(LevelChange change, String goes) {
-        if (change.to() == change.from()) {
+    static String text(JsonNode change) {
+        int from = change.path("from").asInt();
+        int to = change.path("to").asInt();
+        if (to == from) {
             return "the cluster is at feature level "
-                    + change.from()
+                    + from
                     + ", the highest that all its nodes support";
         }
         return "the feature level "
-                + goes
+                + (change.path("dryRun").asBoolean() ? "would go" : "went")
                 + " from "
-                + change.from()
+                + from
                 + " to "
-                + change.to()
+                + to
                 + ":\n  "
-                + String.join("\n  ", change.brings())
+                + String.join("\n  ", Json.texts(change.path("brings")))
                 + "\nnodes of older versions cannot join afterwards, and no node can return to one";
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.cli.session;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Output;
+import io.hadron.cli.output.Progress;
 import io.hadron.cli.output.Table;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
@@ -55,6 +56,11 @@ public final class Session implements Call, AutoCloseable {
     @Override
     public void say(String text) {
         env.err().println(text);
+    }
+
+    /** Returns a progress bar; a total of -1 = unknown. */
+    public Progress progress(String what, long total) {
+        return new Progress(env.err(), env.terminals().err(), what, total);
     }
 
     /** Returns the cluster that the command uses. */

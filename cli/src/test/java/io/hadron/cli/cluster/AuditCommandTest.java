@@ -3,6 +3,7 @@ package io.hadron.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.admin.AuditEntry;
+import io.hadron.operations.cluster.ClusterJson;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,14 +29,14 @@ class AuditCommandTest {
                         "");
         assertThat(
                         AuditCommand.TABLE.render(
-                                List.of(AuditCommand.row(recovery), AuditCommand.row(removal))))
+                                List.of(ClusterJson.of(recovery), ClusterJson.of(removal))))
                 .isEqualTo(
                         """
                         TIME                       BY         ACTION                   WHAT                    REASON
                         2026-03-01T11:22:33Z       operator   forced-recovery          shop/orders/0: node 2   fire
                         2026-03-02T11:22:33.450Z   operator   node-removed-with-loss   node 3                  -
                         """);
-        assertThat(AuditCommand.row(recovery).toString())
+        assertThat(ClusterJson.of(recovery).toString())
                 .isEqualTo(
                         "{\"time\":\"2026-03-01T11:22:33Z\",\"version\":7,\"by\":\"operator\","
                                 + "\"action\":\"forced-recovery\",\"text\":\"shop/orders/0: node 2\","

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Json;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The text output of {@code node describe}. */
@@ -13,8 +12,8 @@ class DescribeNodeCommandTest {
     void groupsAreNamedAndTheRestIsCounted() {
         ObjectNode node = Json.object().put("id", "2").put("leaders", 4_000).put("onlyCopies", 1);
         ObjectNode groups = node.putObject("groups");
-        ClusterJson.texts(groups.putArray("leaders"), List.of("SPC a/b/0", "SCC a/b/0"));
-        ClusterJson.texts(groups.putArray("onlyCopies"), List.of("SPC a/b/0"));
+        groups.putArray("leaders").add("SPC a/b/0").add("SCC a/b/0");
+        groups.putArray("onlyCopies").add("SPC a/b/0");
         groups.putArray("learners");
         assertThat(DescribeNodeCommand.text(node))
                 .isEqualTo(

@@ -1,37 +1,27 @@
-package io.hadron.cli.cluster;
+package io.hadron.operations.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.cluster.RecoverCommand.Partition;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Progress;
-import io.hadron.cli.output.Table;
-import io.hadron.cli.session.ExitCode;
-import io.hadron.cli.session.Reminder;
-import io.hadron.cli.session.Session;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeGroup;
 import io.hadron.client.admin.NodeRole;
 import io.hadron.client.admin.Recovery;
+import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /** Restores many partitions from the copies on one node. A failure does not stop the others. */
-final class Recoveries {
-    static final Table TABLE =
-            new Table(
-                    Column.text("PARTITION", "partition"),
-                    Column.text("STATE", "state"),
-                    Column.text("TERM", "term"),
-                    Column.text("PROBLEM", "problem"));
+public final class Recoveries {
 
-    private final Session session;
+    private final Call call;
     private final String leader;
 
     /**
@@ -50,12 +40,13 @@ final class Recoveries {
      *
      * @param named partitions named by the user; empty = all that have lost their majority
      */
-    Recoveries(Session session, String leader, Set<Partition> named) {
-        this.session = session;
+    public Recoveries(Call call, String leader, Set<Partition> named) {
+        this.call = call;
         this.leader = leader;
+        Nodes.find(call, leader);
         Map<Partition, List<String>> lost = new LinkedHashMap<>();
         for (NodeGroup group :
-                session.admin().nodeGroups(leader, NodeRole.SURVIVOR, Integer.MAX_VALUE)) {
+                call.admin().nodeGroups(leader, NodeRole.SURVIVOR, Integer.MAX_VALUE)) {
             lost.put(new Partition(group.stream(), group.partition()), group.others());
         }
         for (Partition partition : named) {
@@ -84,7 +75,7 @@ final class Recoveries {
      * is well.
      */
     private void addUnavailable(Set<Partition> known) {
-        for (ClusterStatus.Trouble trouble : session.admin().status().groups().troubles()) {
+        for (ClusterStatus.Trouble trouble : call.admin().status().groups().troubles()) {
             String name = trouble.group().substring(trouble.group().indexOf(' ') + 1);
             int slash = name.lastIndexOf('/');
             Partition partition =
@@ -106,7 +97,7 @@ final class Recoveries {
     /**
      * Keeps only the partitions of the list that the user has seen: more may have been lost since.
      */
-    Recoveries within(Recoveries announced) {
+    public Recoveries within(Recoveries announced) {
         wanted.keySet().retainAll(announced.wanted.keySet());
         return this;
     }
@@ -119,20 +110,16 @@ final class Recoveries {
                 + " without --accept-loss to compare the copies, then with it";
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return wanted.isEmpty();
     }
 
-    int size() {
+    public int size() {
         return wanted.size();
     }
 
-    /** Returns a table of the partitions, with the possible loss. */
-    String text() {
-        return TABLE.render(foretold()) + loss();
-    }
-
-    private String loss() {
+    /** Describes the possible loss. */
+    public String loss() {
         return "lost with each: records that node "
                 + leader
                 + " does not have, even if they were acknowledged; acks and positions of"
@@ -143,7 +130,8 @@ final class Recoveries {
                         : "");
     }
 
-    private List<ObjectNode> foretold() {
+    /** Returns the partitions, each with its expected result. */
+    public List<ObjectNode> foretold() {
         List<ObjectNode> rows = new ArrayList<>();
         wanted.forEach((partition, problem) ->
                 rows.add(row(partition, problem.isEmpty() ? "recoverable" : "refused", problem)));
@@ -169,60 +157,56 @@ final class Recoveries {
         return row;
     }
 
-    /** Shows what would be restored, without changing anything. */
-    int foretell() {
+    /** Answers a caller who has not accepted the loss. Changes nothing. */
+    public Report<List<ObjectNode>> foretell() {
         List<ObjectNode> rows = foretold();
-        session.output().rows(rows, TABLE);
-        session.output().flush();
         if (wanted.isEmpty()) {
-            return nothing();
+            return nothing(rows);
         }
-        throw new OperationFailure(
-                FailureKind.CONFLICT,
-                "nothing was done; " + loss(),
-                "Start the other nodes again, or give up their records with --accept-loss.");
+        return Report.of(rows)
+                .withFailure(
+                        new OperationFailure(
+                                FailureKind.CONFLICT,
+                                "nothing was done; " + loss(),
+                                "Start the other nodes again, or give up their records with --accept-loss."));
     }
 
-    private int nothing() {
-        session.say("no partition needs a recovery from node " + leader);
-        return left.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    private Report<List<ObjectNode>> nothing(List<ObjectNode> rows) {
+        return Report.of(rows, List.of("no partition needs a recovery from node " + leader))
+                .withShortfallIf(!left.isEmpty(), FailureKind.FAILED);
     }
 
-    /** Restores the partitions one after the other, and prints the result of each. */
-    int run(String reason) {
+    /**
+     * Restores the partitions one after the other, and returns the result of each.
+     *
+     * @param progress receives the number of finished partitions
+     */
+    public Report<List<ObjectNode>> run(String reason, IntConsumer progress) {
         List<ObjectNode> rows = new ArrayList<>();
         int recovered = 0;
-        Reminder reminder = new Reminder(session);
-        try (Progress progress =
-                new Progress(
-                        session.env().err(),
-                        session.env().terminals().err(),
-                        "recovering",
-                        wanted.size())) {
-            for (Map.Entry<Partition, String> each : wanted.entrySet()) {
-                ObjectNode row =
-                        each.getValue().isEmpty()
-                                ? recover(each.getKey(), reason)
-                                : row(each.getKey(), "failed", each.getValue());
-                recovered += row.path("state").asText().equals("recovered") ? 1 : 0;
-                rows.add(row);
-                progress.at(rows.size(), "partitions");
-                reminder.waitingWithoutBar("Recovering: " + rows.size() + " partitions done");
-            }
+        for (Map.Entry<Partition, String> each : wanted.entrySet()) {
+            ObjectNode row =
+                    each.getValue().isEmpty()
+                            ? recover(each.getKey(), reason)
+                            : row(each.getKey(), "failed", each.getValue());
+            recovered += row.path("state").asText().equals("recovered") ? 1 : 0;
+            rows.add(row);
+            progress.accept(rows.size());
         }
         rows.addAll(left());
-        session.output().rows(rows, TABLE);
         if (wanted.isEmpty()) {
-            return nothing();
+            return nothing(rows);
         }
-        session.say(recovered + " of " + rows.size() + " partitions are recovered");
-        return recovered == rows.size() ? ExitCode.OK : ExitCode.FAILED;
+        return Report.of(
+                        rows,
+                        List.of(recovered + " of " + rows.size() + " partitions are recovered"))
+                .withShortfallIf(recovered < rows.size(), FailureKind.FAILED);
     }
 
     private ObjectNode recover(Partition partition, String reason) {
         try {
             Recovery recovery =
-                    session.admin()
+                    call.admin()
                             .recover(partition.stream(), partition.index(), leader, true, reason);
             ObjectNode row = row(partition, "recovered", "").put("term", recovery.term());
             ClusterJson.texts(row.putArray("lost"), recovery.lost());

@@ -1,56 +1,18 @@
-package io.hadron.cli.cluster;
+package io.hadron.operations.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
+import io.hadron.client.admin.AuditEntry;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.LevelChange;
 import io.hadron.operations.Json;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Cluster and nodes as JSON with stable field names. */
-final class ClusterJson {
-    static final Table NODES =
-            new Table(
-                    Column.text("ID", "id"),
-                    Column.text("ADDRESS", "address"),
-                    Column.text("RACK", "rack"),
-                    new Column("STATE", ClusterJson::state, false),
-                    Column.text("PID", "pid"),
-                    Column.number("REPLICAS", "replicas"),
-                    Column.number("LEADERS", "leaders"),
-                    Column.number("ONLY COPIES", "onlyCopies"),
-                    Column.number("STOPPED", "stopped"),
-                    Column.text("CRC", "crc"),
-                    Column.text("VERSION", "version"),
-                    Column.millis("UP", "uptimeMs"),
-                    Column.number("LEVEL", "featureLevel"));
-
-    static final Table TROUBLES =
-            new Table(
-                    Column.text("GROUP", "group"),
-                    Column.text("STATE", "state"),
-                    Column.text("LEADER", "leader"),
-                    Column.number("TERM", "term"),
-                    new Column("REPLICAS", row -> list(row.path("replicas")), false),
-                    new Column("MISSING", row -> list(row.path("missing")), false));
+public final class ClusterJson {
 
     private ClusterJson() {}
-
-    private static String state(JsonNode row) {
-        String mode = row.path("mode").asText();
-        String state =
-                row.path("state").asText()
-                        + (row.path("diskFull").asBoolean() ? ", disk full" : "");
-        return mode.isEmpty() || mode.equals("active") ? state : state + ", " + mode;
-    }
-
-    private static String list(JsonNode texts) {
-        StringBuilder out = new StringBuilder();
-        texts.forEach(text -> out.append(out.isEmpty() ? "" : ",").append(text.asText()));
-        return out.isEmpty() ? "-" : out.toString();
-    }
 
     static ObjectNode of(ClusterStatus status) {
         ObjectNode node =
@@ -122,5 +84,25 @@ final class ClusterJson {
         ObjectNode properties = all.putObject("properties");
         details.properties().forEach(properties::put);
         return all;
+    }
+
+    public static ObjectNode of(AuditEntry entry) {
+        return Json.object()
+                .put("time", entry.time().truncatedTo(ChronoUnit.MILLIS).toString())
+                .put("version", entry.version())
+                .put("by", entry.by())
+                .put("action", entry.action())
+                .put("text", entry.text())
+                .put("reason", entry.reason());
+    }
+
+    public static ObjectNode of(LevelChange change, boolean dryRun) {
+        ObjectNode node =
+                Json.object()
+                        .put("from", change.from())
+                        .put("to", change.to())
+                        .put("dryRun", dryRun);
+        texts(node.putArray("brings"), change.brings());
+        return node;
     }
 }

@@ -1,10 +1,10 @@
-package io.hadron.cli.cluster;
+package io.hadron.operations.cluster;
 
-import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.core.model.Spelling;
+import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.Spelling;
 import java.util.List;
 
 /** Finds nodes by their id. */
@@ -16,8 +16,8 @@ final class Nodes {
      *
      * @throws OperationFailure if there is no such node; suggests similar ids
      */
-    static ClusterStatus.Node find(Session session, String id) {
-        return find(session.admin().status(), id);
+    static ClusterStatus.Node find(Call call, String id) {
+        return find(call.admin().status(), id);
     }
 
     static ClusterStatus.Node find(ClusterStatus status, String id) {

@@ -1,0 +1,123 @@
+package io.hadron.operations.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.LevelChange;
+import io.hadron.client.admin.Recovery;
+import io.hadron.operations.Call;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.proto.ErrorCode;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/** Operations on the whole cluster. */
+public final class ClusterOperations {
+    private static final long PAUSE_MS = 300;
+
+    private ClusterOperations() {}
+
+    public static ObjectNode status(Call call) {
+        return ClusterJson.of(call.admin().status());
+    }
+
+    /** Returns the newest entries of the audit log, the oldest of them first. */
+    public static List<ObjectNode> audit(Call call, int limit) {
+        if (limit < 1) {
+            throw OperationFailure.usage("--limit must be at least 1", "hadron cluster audit");
+        }
+        return call.admin().audit(limit).stream().map(ClusterJson::of).toList();
+    }
+
+    /** Starts one round of moves. */
+    public static ObjectNode rebalance(Call call) {
+        int moves = startMoves(call);
+        return rebalanced(moves, moves == 0);
+    }
+
+    /**
+     * Starts moves until none is left.
+     *
+     * @param progress receives the number of moves so far
+     */
+    public static ObjectNode rebalanceAndWait(Call call, IntConsumer progress)
+            throws InterruptedException {
+        int moves = startMoves(call);
+        int sum = moves;
+        while (moves > 0 || Draining.isCopying(call.admin().status())) {
+            Thread.sleep(PAUSE_MS);
+            moves = call.admin().rebalance();
+            sum += moves;
+            progress.accept(sum);
+        }
+        return rebalanced(sum, true);
+    }
+
+    private static int startMoves(Call call) {
+        int moves = call.admin().rebalance();
+        if (moves > 0) {
+            call.say(Draining.MOVED_LEADERS);
+        }
+        return moves;
+    }
+
+    private static ObjectNode rebalanced(int changes, boolean done) {
+        return Json.object().put("changes", changes).put("done", done);
+    }
+
+    /**
+     * Raises the feature level.
+     *
+     * @param confirm receives the planned change, and throws to prevent it
+     */
+    public static ObjectNode upgrade(Call call, boolean dryRun, Consumer<ObjectNode> confirm) {
+        LevelChange change = ask(call, true);
+        if (!dryRun && change.to() > change.from()) {
+            confirm.accept(ClusterJson.of(change, true));
+            change = ask(call, false);
+        }
+        return ClusterJson.of(change, dryRun);
+    }
+
+    private static LevelChange ask(Call call, boolean dryRun) {
+        try {
+            return call.admin().upgrade(dryRun);
+        } catch (HadronException.Defect e) {
+            if (e.code() != ErrorCode.UNKNOWN_METHOD) {
+                throw e;
+            }
+            throw OperationFailure.failed(
+                    "the answering node is too old for feature levels",
+                    "install the new version on all nodes first: hadron node list");
+        }
+    }
+
+    /**
+     * Restores one partition from the copy on a node. {@link Recoveries} restores several.
+     *
+     * @param confirm runs before records are given up, and throws to prevent that
+     */
+    public static ObjectNode recover(
+            Call call,
+            Partition partition,
+            String leader,
+            boolean acceptLoss,
+            String reason,
+            Runnable confirm) {
+        Nodes.find(call, leader);
+        if (acceptLoss) {
+            confirm.run();
+        }
+        Recovery recovery =
+                call.admin()
+                        .recover(partition.stream(), partition.index(), leader, acceptLoss, reason);
+        ObjectNode result =
+                Json.object()
+                        .put("partition", partition.toString())
+                        .put("leader", leader)
+                        .put("term", recovery.term());
+        ClusterJson.texts(result.putArray("lost"), recovery.lost());
+        return result;
+    }
+}
