@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.client.Event;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.EventJson;
+import io.hadron.operations.data.Events;
+import io.hadron.operations.data.RecordJson;
 import java.time.Duration;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -164,7 +167,7 @@ final class LineForm {
 
     private Event parse(byte[] line) {
         if (ndjson) {
-            return EventJson.parse(text(line));
+            return Events.ofJsonLine(line);
         }
         if (separator != null) {
             return split(line, separator);
@@ -238,10 +241,7 @@ final class LineForm {
     private String text(byte[] line) {
         String text = RecordJson.text(line);
         if (text == null) {
-            throw new IllegalArgumentException(
-                    ndjson
-                            ? "not UTF-8 text; other bytes go as Base64, with valueEncoding: base64"
-                            : CsvSource.NOT_UTF8);
+            throw new IllegalArgumentException(ndjson ? Events.NOT_UTF8 : CsvSource.NOT_UTF8);
         }
         return text;
     }

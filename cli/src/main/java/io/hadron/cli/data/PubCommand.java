@@ -1,6 +1,7 @@
 package io.hadron.cli.data;
 
 import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Acks;
 import io.hadron.client.Event;
@@ -9,10 +10,13 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.Duplicates;
+import io.hadron.operations.data.EventSource;
+import io.hadron.operations.data.Events;
+import io.hadron.operations.data.LineReader;
+import io.hadron.operations.data.MissingStream;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
-import io.hadron.proto.batch.ReservedHeaders;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,7 +116,7 @@ public final class PubCommand extends CliCommand {
                     "a transaction is uncompressed, and confirmed by a majority",
                     "with --atomic, leave out --acks and --compression");
         }
-        List<RecordHeader> all = headers.stream().map(PubCommand::header).toList();
+        List<RecordHeader> all = headers.stream().map(Events::header).toList();
         String name = session.stream(stream);
         Input input = values.isEmpty() ? Input.open(session, file) : null;
         try (input) {
@@ -126,19 +130,16 @@ public final class PubCommand extends CliCommand {
                     input == null
                             ? EventSource.of(utf8(values), value -> event(value, all))
                             : lines(session, name, input, all);
-            int exit =
-                    atomic
-                            ? new AtomicPublishing(session, name, source, quiet).run(duplicates)
-                            : publish(session, name, source, input == null ? -1 : input.total());
+            PubRun run = new PubRun(session, name, quiet, duplicates);
+            if (atomic) {
+                run.publishAtomically(source);
+            } else {
+                try (Publisher publisher = session.client().publisher(name, options(session))) {
+                    run.publish(publisher, source, input == null ? -1 : input.total());
+                }
+            }
             duplicates.report(session, name, form.setsIds());
-            return exit;
-        }
-    }
-
-    private int publish(Session session, String name, EventSource source, long totalBytes)
-            throws IOException, InterruptedException {
-        try (Publisher publisher = session.client().publisher(name, options(session))) {
-            return new Publishing(session, publisher, source, quiet, totalBytes, duplicates).run();
+            return ExitCode.OK;
         }
     }
 
@@ -206,26 +207,6 @@ public final class PubCommand extends CliCommand {
             event = event.header(header.key(), header.value());
         }
         duplicates.sent(event);
-        return type == null ? event : cloudEvent(event, type);
-    }
-
-    /** A record that has a type keeps it. The publisher adds the other attributes. */
-    private static Event cloudEvent(Event record, String type) {
-        Event event = record.asCloudEvent();
-        return event.type() != null
-                ? event
-                : record.header(ReservedHeaders.TYPE, type).asCloudEvent();
-    }
-
-    private static RecordHeader header(String text) {
-        int equals = text.indexOf('=');
-        if (equals < 1) {
-            throw OperationFailure.usage(
-                    "--header " + text + " is not NAME=VALUE",
-                    "for instance --header type=test; the name ends at the first =");
-        }
-        return new RecordHeader(
-                text.substring(0, equals),
-                text.substring(equals + 1).getBytes(StandardCharsets.UTF_8));
+        return type == null ? event : Events.cloudEvent(event, type);
     }
 }

@@ -1,9 +1,13 @@
 package io.hadron.cli.data;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
+import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.RecordJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -40,7 +44,7 @@ public final class RecordForm {
             }
             template = new RecordTemplate(format == null ? "%v\n" : format);
         }
-        return session.output().stream(RecordJson::line);
+        return session.output().stream(RecordForm::line);
     }
 
     public void write(RowStream rows, Message message) {
@@ -49,5 +53,22 @@ public final class RecordForm {
         } else {
             rows.write(template.fill(message));
         }
+    }
+
+    /** Returns one line for people: position, key and value. */
+    private static String line(ObjectNode node) {
+        String attempt = node.path("attempt").asInt() > 1 ? " attempt " + node.path("attempt") : "";
+        JsonNode value = node.path("value");
+        return node.path("stream").asText()
+                + "/"
+                + node.path("partition").asText()
+                + "/"
+                + node.path("offset").asText()
+                + attempt
+                + "  "
+                + (node.path("key").isNull() ? "" : node.path("key").asText() + "  ")
+                + (value.isContainerNode() || value.isPojo()
+                        ? Json.compact(value)
+                        : value.asText());
     }
 }

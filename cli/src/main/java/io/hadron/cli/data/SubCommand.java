@@ -10,6 +10,8 @@ import io.hadron.core.model.Names;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.Follow;
+import io.hadron.operations.data.Starts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +37,7 @@ public final class SubCommand extends CliCommand {
 
     @Option(
             names = "--from",
-            paramLabel = Starts.LABEL,
+            paramLabel = "first|latest|OFFSET|TIME",
             description =
                     "Where to start. Default: latest without a group, first for a group created by"
                             + " --create. Does not move an existing group.")
@@ -84,17 +86,15 @@ public final class SubCommand extends CliCommand {
         RowStream rows = form.open(session);
         StartAt start = from == null ? null : Starts.parse(session, "--from", from);
         String name = session.stream(stream);
-        boolean created = create && MissingStream.create(session, name);
-        if (start != null) {
-            Starts.check(session, "--from", start, name);
-        }
+        Follow follow = new Follow(session, name, start, create);
         // Close the signal handler last: the process may end in its close().
         try (StopSignal stop = new StopSignal()) {
             Printing printing = new Printing(session, stop, form, rows, count);
             long missing =
                     group == null
-                            ? read(session, printing, name, start, created)
-                            : consume(session, printing, name, group, start);
+                            ? printing.read(
+                                    follow.reader(), "Listening on " + name + " (Ctrl-C ends) ...")
+                            : consume(session, printing, name, group, follow);
             session.close();
             return missing <= 0 || stop.stopped() || count == Long.MAX_VALUE
                     ? ExitCode.OK
@@ -102,51 +102,18 @@ public final class SubCommand extends CliCommand {
         }
     }
 
-    private static long read(
-            Session session,
-            Printing printing,
-            String name,
-            @Nullable StartAt start,
-            boolean created) {
-        // On a stream created just now, every record is new, so start at the first.
-        StartAt otherwise = created ? StartAt.first() : StartAt.latest();
-        return printing.read(
-                session.client().reader(name).from(start == null ? otherwise : start).open(),
-                "Listening on " + name + " (Ctrl-C ends) ...");
-    }
-
     private long consume(
-            Session session,
-            Printing printing,
-            String name,
-            String groupName,
-            @Nullable StartAt start) {
+            Session session, Printing printing, String name, String groupName, Follow follow) {
         session.group(name.substring(0, name.indexOf('/') + 1) + groupName);
-        var builder =
-                session.client()
-                        .subscription(name)
-                        .group(groupName)
-                        .maxInFlight((int) Math.min(batch, count));
-        if (member != null) {
-            builder.member(member);
-        }
-        if (start != null) {
-            builder.from(start);
-            if (!session.admin()
-                    .get("Group", session.names().ref("Stream", name).namespace(), groupName)
-                    .isEmpty()) {
-                session.say(
-                        "The group exists, so --from has no effect. To move it: hadron group seek "
-                                + fullName(session, groupName)
-                                + " --to "
-                                + from);
-            }
-        }
-        if (create) {
-            builder.createGroup();
+        if (follow.ignoresStart(groupName)) {
+            session.say(
+                    "The group exists, so --from has no effect. To move it: hadron group seek "
+                            + fullName(session, groupName)
+                            + " --to "
+                            + from);
         }
         return printing.consume(
-                builder.open(),
+                follow.consumer(groupName, member, (int) Math.min(batch, count)),
                 batch,
                 "Consuming " + name + " as " + groupName + " (Ctrl-C ends) ...");
     }

@@ -1,5 +1,6 @@
 package io.hadron.cli.data;
 
+import io.hadron.operations.data.EventJson;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;

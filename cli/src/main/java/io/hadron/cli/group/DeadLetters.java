@@ -1,9 +1,9 @@
 package io.hadron.cli.group;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.data.RecordJson;
 import io.hadron.client.Message;
 import io.hadron.operations.Json;
+import io.hadron.operations.data.RecordJson;
 import java.util.Set;
 
 /**

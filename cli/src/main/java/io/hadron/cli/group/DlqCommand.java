@@ -1,8 +1,6 @@
 package io.hadron.cli.group;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.data.Backlog;
-import io.hadron.cli.data.RecordJson;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.output.Table;
@@ -15,6 +13,8 @@ import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
+import io.hadron.operations.data.Backlog;
+import io.hadron.operations.data.RecordJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,7 +1,6 @@
 package io.hadron.cli.group;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.data.Starts;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
@@ -17,6 +16,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.Starts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -129,7 +129,7 @@ public final class GroupCommand {
 
         @Option(
                 names = "--to",
-                paramLabel = Starts.LABEL,
+                paramLabel = "first|latest|OFFSET|TIME",
                 required = true,
                 description = "New position; 15m means fifteen minutes ago.")
         private String to = "";

@@ -1,8 +1,8 @@
 package io.hadron.cli.group;
 
-import io.hadron.cli.data.Backlog;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
+import io.hadron.operations.data.Backlog;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.hadron.cli.pipeline;
 
-import io.hadron.cli.data.LineReader;
+import io.hadron.operations.data.LineReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

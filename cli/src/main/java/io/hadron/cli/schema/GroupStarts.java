@@ -1,6 +1,5 @@
 package io.hadron.cli.schema;
 
-import io.hadron.cli.data.Starts;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
@@ -11,6 +10,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StartPosition;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.SourceFile;
+import io.hadron.operations.data.Starts;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,8 +1,6 @@
 package io.hadron.cli.topic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.data.LineReader;
-import io.hadron.cli.data.RecordJson;
 import io.hadron.cli.data.TextStream;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.output.Table;
@@ -22,6 +20,8 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.LineReader;
+import io.hadron.operations.data.RecordJson;
 import io.hadron.proto.TopicNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
+import io.hadron.operations.data.LineReader;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -136,29 +136,12 @@ public final class RecordJson {
     }
 
     /** Returns the bytes as text; null = they are not UTF-8. */
-    static @Nullable String text(byte[] bytes) {
+    public static @Nullable String text(byte[] bytes) {
         // A CharsetDecoder needs three times the memory, which matters for records of 100 MiB.
         String text = new String(bytes, StandardCharsets.UTF_8);
         boolean replaced =
                 text.indexOf('\uFFFD') >= 0
                         && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes);
         return replaced ? null : text;
-    }
-
-    /** Returns one line for people: position, key and value. */
-    public static String line(ObjectNode node) {
-        String attempt = node.path("attempt").asInt() > 1 ? " attempt " + node.path("attempt") : "";
-        JsonNode value = node.path("value");
-        return node.path("stream").asText()
-                + "/"
-                + node.path("partition").asText()
-                + "/"
-                + node.path("offset").asText()
-                + attempt
-                + "  "
-                + (node.path("key").isNull() ? "" : node.path("key").asText() + "  ")
-                + (value.isContainerNode() || value.isPojo()
-                        ? Json.compact(value)
-                        : value.asText());
     }
 }

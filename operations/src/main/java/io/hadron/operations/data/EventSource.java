@@ -1,4 +1,4 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import io.hadron.client.Event;
 import io.hadron.operations.FailureKind;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the records to publish. Not thread-safe. */
-interface EventSource {
+public interface EventSource {
     /** Longest line, in bytes: the largest record that a stream can allow, plus room for JSON. */
     int MAX_LINE = 160 << 20;
 

@@ -1,4 +1,4 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import java.util.ArrayList;
 import java.util.List;

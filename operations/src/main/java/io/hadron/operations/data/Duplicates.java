@@ -1,9 +1,9 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
-import io.hadron.cli.session.Session;
 import io.hadron.client.Event;
 import io.hadron.client.Receipt;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.operations.Call;
 import io.hadron.operations.Figures;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.util.List;
@@ -12,19 +12,19 @@ import java.util.List;
  * Counts the new records and the duplicates of one command, and reports them for an OutTable
  * stream.
  */
-final class Duplicates {
+public final class Duplicates {
     private boolean idsSeen;
     private long added;
     private long repeated;
 
-    void sent(Event event) {
+    public void sent(Event event) {
         idsSeen =
                 idsSeen
                         || event.headers().stream()
                                 .anyMatch(header -> header.key().equals(ReservedHeaders.ID));
     }
 
-    void count(Receipt receipt) {
+    public void count(Receipt receipt) {
         if (receipt.duplicate()) {
             repeated++;
         } else {
@@ -33,16 +33,16 @@ final class Duplicates {
     }
 
     /**
-     * Prints the counts. If the user has asked for ids, it also says when the stream ignores them.
+     * Reports the counts. If the user has asked for ids, it also says when the stream ignores them.
      */
-    void report(Session session, String stream, boolean askedForIds) {
+    public void report(Call call, String stream, boolean askedForIds) {
         if (!idsSeen) {
             return;
         }
-        if (session.admin().metadata(List.of(stream)).stream().anyMatch(StreamMetadata::outTable)) {
-            session.say(Figures.count(added) + " new, " + Figures.count(repeated) + " duplicates");
+        if (call.admin().metadata(List.of(stream)).stream().anyMatch(StreamMetadata::outTable)) {
+            call.say(Figures.count(added) + " new, " + Figures.count(repeated) + " duplicates");
         } else if (askedForIds) {
-            session.say(stream + " is no OutTable, so it stores a repeated id again.");
+            call.say(stream + " is no OutTable, so it stores a repeated id again.");
         }
     }
 }

@@ -1,18 +1,16 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
-import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.TimeText;
+import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import java.time.Instant;
-import java.time.ZoneId;
 
 /** Parses {@code --from} and {@code --to}: first, latest, an offset, a time, or how long ago. */
 public final class Starts {
-    public static final String LABEL = "first|latest|OFFSET|TIME";
 
     private static final long FIRST_MICROS = 1_000_000_000_000_000L;
 
@@ -22,33 +20,33 @@ public final class Starts {
      * Parses a start position. If the text is a time without a time zone, tells the user which time
      * was assumed.
      */
-    public static StartAt parse(Session session, String option, String text) {
+    public static StartAt parse(Call call, String option, String text) {
         try {
             return StartAt.parse(text);
         } catch (IllegalArgumentException notPlain) {
-            Instant time = time(option, text);
+            Instant time = time(call, option, text);
             if (!TimeText.namesZone(text)) {
-                session.say(
+                call.say(
                         option
                                 + " "
                                 + text
                                 + " is "
                                 + time
                                 + ", in the time zone of this machine ("
-                                + ZoneId.systemDefault()
+                                + call.zone()
                                 + ").");
             }
             return StartAt.time(time);
         }
     }
 
-    private static Instant time(String option, String text) {
+    private static Instant time(Call call, String option, String text) {
         try {
             String ago = text.startsWith("-") ? text.substring(1) : text;
             return Instant.now().minus(DurationText.parse(ago));
         } catch (IllegalArgumentException noDuration) {
             try {
-                return TimeText.parse(text, ZoneId.systemDefault());
+                return TimeText.parse(text, call.zone());
             } catch (IllegalArgumentException e) {
                 throw new OperationFailure(
                         FailureKind.USAGE,
@@ -65,12 +63,12 @@ public final class Starts {
      *
      * @throws OperationFailure with the correct spellings of both meanings
      */
-    public static void check(Session session, String option, StartAt start, String stream) {
+    public static void check(Call call, String option, StartAt start, String stream) {
         if (!mayBeTime(start)) {
             return;
         }
         long end =
-                session.admin().offsets(stream, StartAt.latest()).stream()
+                call.admin().offsets(stream, StartAt.latest()).stream()
                         .mapToLong(PartitionOffsets::committedEnd)
                         .max()
                         .orElse(0);

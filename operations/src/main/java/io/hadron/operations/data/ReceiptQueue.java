@@ -1,4 +1,4 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.Receipt;

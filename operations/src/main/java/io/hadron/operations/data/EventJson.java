@@ -1,4 +1,4 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.core.model.DurationText;
+import io.hadron.core.model.Spelling;
 import io.hadron.core.model.TimeText;
 import io.hadron.operations.Json;
-import io.hadron.operations.Spelling;
 import io.hadron.proto.batch.RecordHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -256,7 +256,7 @@ public final class EventJson {
     }
 
     /** Parses a time of the input. Without a zone it is in UTC. */
-    static long millis(String time) {
+    public static long millis(String time) {
         if (time.matches("-?[0-9]+[a-z][0-9a-z]*")) {
             return System.currentTimeMillis()
                     - DurationText.parse(time.replace("-", "")).toMillis();
@@ -277,7 +277,7 @@ public final class EventJson {
         }
     }
 
-    static byte[] utf8(String field, String text) {
+    public static byte[] utf8(String field, String text) {
         try {
             var bytes = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
             byte[] exact = new byte[bytes.remaining()];

@@ -1,11 +1,11 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
-import io.hadron.cli.session.Session;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import java.time.Duration;
@@ -41,19 +41,18 @@ public final class Backlog {
      * Passes the records of all partitions to {@code wantsMore}, until they end or it returns
      * false.
      */
-    public static void read(
-            Session session, String stream, StartAt start, Predicate<Message> wantsMore) {
+    public static void read(Call call, String stream, StartAt start, Predicate<Message> wantsMore) {
         read(
-                session,
+                call,
                 stream,
-                session.client().reader(stream).from(start),
-                session.admin().offsets(stream, start),
+                call.client().reader(stream).from(start),
+                call.admin().offsets(stream, start),
                 wantsMore);
     }
 
     /** Like the method above, but only for some partitions. */
     static void read(
-            Session session,
+            Call call,
             String stream,
             ReaderBuilder from,
             List<PartitionOffsets> offsets,
@@ -69,7 +68,7 @@ public final class Backlog {
         }
         int[] partitions = ends.keySet().stream().mapToInt(Integer::intValue).toArray();
         try (Reader reader = from.partitions(partitions).open()) {
-            new Backlog(stream, ends, session.timeout()).read(reader, wantsMore);
+            new Backlog(stream, ends, call.timeout()).read(reader, wantsMore);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +42,7 @@ public final class LineReader implements AutoCloseable {
     }
 
     /** Creates a reader that asks for its limit again before it refuses a line. */
-    LineReader(InputStream in, IntSupplier longestLine) {
+    public LineReader(InputStream in, IntSupplier longestLine) {
         this.in = in;
         this.longestLine = longestLine;
         this.maxBytes = longestLine.getAsInt();
@@ -103,7 +103,7 @@ public final class LineReader implements AutoCloseable {
     }
 
     /** Returns whether more data than line ends can be read without waiting. */
-    boolean hasBufferedText() throws IOException {
+    public boolean hasBufferedText() throws IOException {
         for (int i = position; i < limit; i++) {
             if (buffer[i] != '\n' && buffer[i] != '\r') {
                 return true;
