@@ -1,15 +1,12 @@
 package io.hadron.cli.group;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.admin.DelayedMessage;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import java.util.List;
+import io.hadron.operations.group.GroupOperations;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,34 +42,11 @@ final class DelayedCommand extends CliCommand {
     @Override
     protected int run(Session session) {
         String name = session.group(group);
-        if (cancel != null) {
-            cancel(session, name, cancel);
-        } else {
-            list(session, name);
+        if (cancel == null) {
+            return session.print(GroupOperations.delayed(session, name, limit), TABLE);
         }
+        cancel(session, name, cancel);
         return ExitCode.OK;
-    }
-
-    private void list(Session session, String name) {
-        if (limit < 1 || limit == Integer.MAX_VALUE) {
-            throw OperationFailure.usage(
-                    "--limit " + limit + " is out of range", "for instance --limit 100");
-        }
-        List<DelayedMessage> found = session.admin().delayed(name, limit + 1);
-        session.output().rows(found.stream().limit(limit).map(DelayedCommand::row).toList(), TABLE);
-        if (found.size() > limit) {
-            session.say("More messages are delayed; --limit shows them.");
-        }
-    }
-
-    private static ObjectNode row(DelayedMessage message) {
-        return Json.object()
-                .put("partition", message.partition())
-                .put("offset", message.offset())
-                .put("due", message.due().toString())
-                .put(
-                        "dueInMs",
-                        Math.max(0, message.due().toEpochMilli() - System.currentTimeMillis()));
     }
 
     private static void cancel(Session session, String name, String place) {
@@ -84,14 +58,9 @@ final class DelayedCommand extends CliCommand {
         }
         int partition = Integer.parseInt(matcher.group(1));
         long offset = Long.parseLong(matcher.group(2));
-        session.admin().cancelDelayed(name, partition, offset);
         session.output()
                 .object(
-                        Json.object()
-                                .put("group", name)
-                                .put("partition", partition)
-                                .put("offset", offset)
-                                .put("cancelled", true),
+                        GroupOperations.cancelDelayed(session, name, partition, offset),
                         node -> "Cancelled " + place + " for group " + name + ".\n");
     }
 }

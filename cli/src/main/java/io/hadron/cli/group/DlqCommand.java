@@ -8,16 +8,10 @@ import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.StartAt;
-import io.hadron.client.admin.GroupInfo;
-import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
-import io.hadron.operations.data.Backlog;
-import io.hadron.operations.data.RecordJson;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import io.hadron.operations.Report;
+import io.hadron.operations.deadletter.DeadLetterOperations;
+import io.hadron.operations.deadletter.LetterOwner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,31 +29,8 @@ import picocli.CommandLine.Parameters;
             DlqCommand.Purge.class
         })
 public final class DlqCommand {
-    private static final long MOST_COUNTED = 100_000;
-
-    /**
-     * Returns the number of offsets in use on a stream. Control batches use offsets too, so there
-     * may be fewer records.
-     */
-    static long offsets(Session session, String stream) {
-        return session.admin().offsets(stream, StartAt.latest()).stream()
-                .mapToLong(offsets -> offsets.committedEnd() - offsets.lowMark())
-                .sum();
-    }
-
-    /**
-     * Returns the number of records on a stream. For large streams, returns the number of offsets
-     * instead, since counting would take long.
-     */
-    static long records(Session session, String stream) {
-        long most = offsets(session, stream);
-        if (most == 0 || most > MOST_COUNTED) {
-            return most;
-        }
-        AtomicLong count = new AtomicLong();
-        Backlog.read(session, stream, StartAt.first(), record -> count.incrementAndGet() > 0);
-        return count.get();
-    }
+    private static final String OWNER =
+            "[NAMESPACE/]NAME of a group or a pipeline; Pipeline/NAMESPACE/NAME if both exist.";
 
     @Command(
             name = "list",
@@ -78,47 +49,15 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) {
-            String given = session.options().namespace();
-            List<GroupInfo> groups = session.admin().groups(given == null ? "" : given);
-            List<ObjectNode> rows = new ArrayList<>();
-            for (GroupInfo group : groups) {
-                if (!group.deadLetter().isEmpty()) {
-                    rows.add(row(session, LetterOwner.of(group), groups));
-                }
-            }
-            session.admin().get("Pipeline", given == null ? "" : given, "").stream()
-                    .map(LetterOwner::of)
-                    .filter(owner -> !owner.deadLetter().isEmpty())
-                    .forEach(owner -> rows.add(row(session, owner, groups)));
-            session.output().rows(rows, TABLE);
+            session.output()
+                    .rows(DeadLetterOperations.list(session, session.listedNamespace()), TABLE);
             return ExitCode.OK;
-        }
-
-        private static ObjectNode row(Session session, LetterOwner owner, List<GroupInfo> all) {
-            String stream = owner.letters();
-            long records = records(session, stream);
-            String redrive = owner.memory();
-            long waiting =
-                    all.stream()
-                            .filter(other -> other.namespace().equals(owner.namespace()))
-                            .filter(other -> other.name().equals(redrive))
-                            .mapToLong(GroupInfo::lag)
-                            .findFirst()
-                            .orElse(records);
-            ObjectNode row =
-                    Json.object()
-                            .put("namespace", owner.namespace())
-                            .put("group", owner.pipeline() ? "" : owner.name())
-                            .put("stream", stream)
-                            .put("records", records)
-                            .put("toRedrive", waiting);
-            return owner.pipeline() ? row.put("pipeline", owner.name()) : row;
         }
     }
 
     @Command(name = "show", description = "Show dead letters with origin and reason.")
     static final class Show extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = LetterOwner.HELP)
+        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = OWNER)
         private String group = "";
 
         @Option(
@@ -130,22 +69,38 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) {
-            LetterOwner owner = LetterOwner.find(session, group);
-            String stream = owner.letters();
-            RecordJson records = new RecordJson(false);
-            try (RowStream rows = session.output().stream(DeadLetters::line)) {
-                Backlog.read(
-                        session,
-                        stream,
-                        StartAt.first(),
-                        record -> {
-                            if (rows.written() < count && owner.owns(record)) {
-                                rows.write(DeadLetters.json(record, records));
-                            }
-                            return rows.written() < count;
-                        });
+            LetterOwner owner = LetterOwner.find(session, session.names(), group);
+            // Without a dead-letter stream, fail before an empty list is printed.
+            var _ = owner.letters();
+            try (RowStream rows = session.output().stream(Show::line)) {
+                DeadLetterOperations.show(session, owner, count, rows::write);
             }
             return ExitCode.OK;
+        }
+
+        private static String line(ObjectNode node) {
+            String reason = node.path("reason").asText();
+            return node.path("stream").asText()
+                    + "/"
+                    + node.path("partition").asText()
+                    + "/"
+                    + node.path("offset").asText()
+                    + "  "
+                    + (node.has("stage")
+                            ? "stage " + node.path("stage").asText()
+                            : node.path("cause").asText())
+                    + " after "
+                    + node.path("attempts").asText()
+                    + " attempts"
+                    + (reason.isEmpty() ? "" : " (" + reason + ")")
+                    + ", from "
+                    + node.path("origin").path("stream").asText()
+                    + "/"
+                    + node.path("origin").path("partition").asText()
+                    + "/"
+                    + node.path("origin").path("offset").asText()
+                    + "  "
+                    + node.path("value").asText();
         }
     }
 
@@ -158,7 +113,7 @@ public final class DlqCommand {
                         + " purged."
             })
     static final class Redrive extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = LetterOwner.HELP)
+        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = OWNER)
         private String group = "";
 
         @Option(
@@ -175,24 +130,20 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) throws Exception {
-            LetterOwner owner = LetterOwner.find(session, group);
+            LetterOwner owner = LetterOwner.find(session, session.names(), group);
             String target = to == null ? null : session.stream(to);
-            Redriving.Result result = new Redriving(session, owner, target).run(count);
-            session.output()
-                    .object(
-                            Json.object()
-                                    .put(owner.kind(), owner.fullName())
-                                    .put("from", owner.letters())
-                                    .put("redriven", result.sent())
-                                    .put("kept", result.kept()),
-                            node ->
-                                    Figures.count(result.sent())
-                                            + " dead letters were sent back.\n"
-                                            + (result.kept() == 0
-                                                    ? ""
-                                                    : Figures.count(result.kept())
-                                                            + " were kept, for the reasons above.\n"));
-            return result.kept() == 0 ? ExitCode.OK : ExitCode.FAILED;
+            Report<ObjectNode> report = DeadLetterOperations.redrive(session, owner, target, count);
+            session.output().object(report.json(), Redrive::text);
+            return session.finish(report);
+        }
+
+        private static String text(ObjectNode result) {
+            long kept = result.path("kept").asLong();
+            return Figures.count(result.path("redriven").asLong())
+                    + " dead letters were sent back.\n"
+                    + (kept == 0
+                            ? ""
+                            : Figures.count(kept) + " were kept, for the reasons above.\n");
         }
     }
 
@@ -203,7 +154,7 @@ public final class DlqCommand {
                 "This includes the dead letters of other groups that share the stream."
             })
     static final class Purge extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = LetterOwner.HELP)
+        @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = OWNER)
         private String group = "";
 
         @Option(
@@ -213,27 +164,18 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) {
-            LetterOwner owner = LetterOwner.find(session, group);
-            String stream = owner.letters();
-            long records = records(session, stream);
+            LetterOwner owner = LetterOwner.find(session, session.names(), group);
+            ObjectNode result =
+                    DeadLetterOperations.purge(
+                            session, owner, records -> confirm(session, records, owner.letters()));
+            String purged = Figures.count(result.path("purged").asLong());
+            session.output().object(result, _ -> purged + " dead letters were deleted.\n");
+            return ExitCode.OK;
+        }
+
+        private void confirm(Session session, long records, String stream) {
             Confirmation.require(
                     session, yes, "Delete all " + records + " dead letters on " + stream + "?");
-            boolean all = true;
-            for (PartitionOffsets before : session.admin().offsets(stream, StartAt.latest())) {
-                // Delete only the current records: letters that arrive in the meantime stay.
-                all &=
-                        session.admin().trim(stream, before.partition(), before.committedEnd())
-                                >= before.committedEnd();
-            }
-            long purged = all ? records : Math.max(0, records - records(session, stream));
-            session.output()
-                    .object(
-                            Json.object()
-                                    .put(owner.kind(), owner.fullName())
-                                    .put("stream", stream)
-                                    .put("purged", purged),
-                            node -> Figures.count(purged) + " dead letters were deleted.\n");
-            return ExitCode.OK;
         }
     }
 }

@@ -3,9 +3,8 @@ package io.hadron.cli.group;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.admin.Explanation;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.group.GroupOperations;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -44,19 +43,14 @@ public final class ExplainCommand extends CliCommand {
         String full = session.group(group.contains("/") ? group : namespace + group);
         int partition = Integer.parseInt(matcher.group(2));
         long offset = Long.parseLong(matcher.group(3));
-        Explanation explanation =
-                session.admin()
-                        .explain(stream, partition, offset, full.substring(full.indexOf('/') + 1));
         session.output()
                 .object(
-                        Json.object()
-                                .put("stream", stream)
-                                .put("partition", partition)
-                                .put("offset", offset)
-                                .put("group", full)
-                                .put("reason", explanation.reason())
-                                .put("text", explanation.text()),
-                        node -> explanation.reason() + ": " + explanation.text() + "\n");
+                        GroupOperations.explain(session, full, stream, partition, offset),
+                        node ->
+                                node.path("reason").asText()
+                                        + ": "
+                                        + node.path("text").asText()
+                                        + "\n");
         return ExitCode.OK;
     }
 }

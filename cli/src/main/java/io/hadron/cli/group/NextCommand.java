@@ -6,17 +6,14 @@ import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Patience;
 import io.hadron.cli.session.Session;
-import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
-import io.hadron.client.HadronException;
-import io.hadron.client.admin.GroupInfo;
 import io.hadron.core.model.DurationText;
 import io.hadron.operations.FailureKind;
-import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.group.NextMessage;
+import io.hadron.operations.group.Verdict;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,37 +59,28 @@ final class NextCommand extends CliCommand {
             throw OperationFailure.usage(
                     "--ack, --nack and --reject exclude each other", "use one of them");
         }
-        Duration delay = delay();
+        Verdict verdict = verdict();
         RowStream rows = form.open(session);
-        GroupInfo info = session.admin().group(session.group(group));
-        AtomicReference<Throwable> refusal = new AtomicReference<>();
         String result;
-        // Closing the consumer waits for the group's answer.
-        try (Consumer consumer =
-                session.client()
-                        .subscription(info.namespace() + "/" + info.stream())
-                        .group(info.name())
-                        .maxInFlight(1)
-                        .onError((_, error) -> refusal.set(error))
-                        .open()) {
-            Delivery message = take(session, consumer, info);
+        try (NextMessage next = new NextMessage(session, session.group(group))) {
+            Delivery message = take(session, next);
             try (rows) {
                 form.write(rows, message);
             }
-            result =
-                    message.stream()
-                            + "/"
-                            + message.partition()
-                            + "/"
-                            + message.offset()
-                            + " "
-                            + settle(message, delay, info);
-        }
-        if (refusal.get() instanceof HadronException refused) {
-            throw refused;
+            result = next.settle(message, verdict);
         }
         session.say(result);
         return ExitCode.OK;
+    }
+
+    private Verdict verdict() {
+        if (ack) {
+            return new Verdict.Ack();
+        }
+        if (nack != null) {
+            return new Verdict.Nack(delay());
+        }
+        return reject != null ? new Verdict.Reject(reject) : new Verdict.Release();
     }
 
     private Duration delay() {
@@ -111,38 +99,10 @@ final class NextCommand extends CliCommand {
         }
     }
 
-    private Delivery take(Session session, Consumer consumer, GroupInfo info) {
+    private Delivery take(Session session, NextMessage next) {
         Duration wait = Objects.requireNonNullElse(session.options().timeout(), WAIT);
         try (Patience patience = new Patience(session.env(), "Waiting for a message of " + group)) {
-            Delivery message = consumer.poll(wait);
-            if (message == null) {
-                throw new OperationFailure(
-                        FailureKind.UNAVAILABLE,
-                        "no message came within " + Figures.age(wait.toMillis()),
-                        info.paused()
-                                ? "the group is paused: hadron group resume " + session.group(group)
-                                : "wait longer with --timeout, or see hadron group describe "
-                                        + session.group(group));
-            }
-            return message;
+            return next.take(wait);
         }
-    }
-
-    private String settle(Delivery message, Duration delay, GroupInfo info) {
-        if (ack) {
-            message.ackAndWait();
-            return "is acked.";
-        }
-        if (nack != null) {
-            message.nack(delay);
-            return "is nacked.";
-        }
-        if (reject != null) {
-            message.reject(reject);
-            return info.deadLetter().isEmpty()
-                    ? "is rejected and dropped: the group has no dead-letter stream."
-                    : "is rejected; see hadron dlq show " + info.namespace() + "/" + info.name();
-        }
-        return "is back with its group. --ack, --nack or --reject REASON settles it.";
     }
 }

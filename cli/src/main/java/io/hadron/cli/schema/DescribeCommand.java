@@ -3,7 +3,7 @@ package io.hadron.cli.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.group.GroupJson;
+import io.hadron.cli.group.GroupText;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.pipeline.PipelineJson;
@@ -17,6 +17,7 @@ import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Suggestions;
+import io.hadron.operations.group.GroupJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +122,7 @@ public final class DescribeCommand extends CliCommand {
         fields(out, node.path("spec"), "");
         JsonNode status = node.path("status");
         if (node.path("kind").asText().equals("Group")) {
-            out.append('\n').append(GroupJson.text(status));
+            out.append('\n').append(GroupText.of(status));
         } else if (node.path("kind").asText().equals("Pipeline")) {
             out.append('\n').append(PipelineJson.text(status));
         } else if (status.path("partitions").isArray()) {

@@ -1,7 +1,7 @@
-package io.hadron.cli.group;
+package io.hadron.operations.deadletter;
 
-import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
+import io.hadron.operations.Call;
 import io.hadron.operations.data.Backlog;
 import java.time.Instant;
 import java.util.HashSet;
@@ -15,11 +15,11 @@ import java.util.TreeMap;
 final class SentBefore {
     private record Known(long sinceMs, Set<String> letters) {}
 
-    private final Session session;
+    private final Call call;
     private final TreeMap<String, Known> byStream = new TreeMap<>();
 
-    SentBefore(Session session) {
-        this.session = session;
+    SentBefore(Call call) {
+        this.call = call;
     }
 
     boolean contains(String stream, String letter, long letterMs) {
@@ -35,7 +35,7 @@ final class SentBefore {
         Set<String> letters = new HashSet<>();
         StartAt since = StartAt.time(Instant.ofEpochMilli(sinceMs));
         Backlog.read(
-                session,
+                call,
                 stream,
                 since,
                 message -> {

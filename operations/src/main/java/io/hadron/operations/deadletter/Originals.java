@@ -1,4 +1,4 @@
-package io.hadron.cli.group;
+package io.hadron.operations.deadletter;
 
 import io.hadron.client.Fault;
 import io.hadron.client.HadronClient;

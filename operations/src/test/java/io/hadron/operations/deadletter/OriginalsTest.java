@@ -1,4 +1,4 @@
-package io.hadron.cli.group;
+package io.hadron.operations.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.hadron.cli.group;
+package io.hadron.operations.deadletter;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
@@ -99,31 +99,6 @@ final class DeadLetters {
                 });
         node.set("headers", headers);
         return node;
-    }
-
-    static String line(ObjectNode node) {
-        String reason = node.path("reason").asText();
-        return node.path("stream").asText()
-                + "/"
-                + node.path("partition").asText()
-                + "/"
-                + node.path("offset").asText()
-                + "  "
-                + (node.has("stage")
-                        ? "stage " + node.path("stage").asText()
-                        : node.path("cause").asText())
-                + " after "
-                + node.path("attempts").asText()
-                + " attempts"
-                + (reason.isEmpty() ? "" : " (" + reason + ")")
-                + ", from "
-                + node.path("origin").path("stream").asText()
-                + "/"
-                + node.path("origin").path("partition").asText()
-                + "/"
-                + node.path("origin").path("offset").asText()
-                + "  "
-                + node.path("value").asText();
     }
 
     private static String text(Message message, String name) {

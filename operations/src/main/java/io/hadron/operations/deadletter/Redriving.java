@@ -1,6 +1,5 @@
-package io.hadron.cli.group;
+package io.hadron.operations.deadletter;
 
-import io.hadron.cli.session.Session;
 import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
@@ -13,6 +12,7 @@ import io.hadron.client.Receipt;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.operations.Call;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -33,7 +33,6 @@ final class Redriving {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int BATCH = 100;
     private static final int MAX_HEADERS = 1_000;
-    private static final String PREFIX = "redrive.";
 
     /** A letter that is kept is delivered again after this time, to this redrive or a later one. */
     private static final Duration ASIDE = Duration.ofSeconds(2);
@@ -43,7 +42,7 @@ final class Redriving {
 
     private record Sending(Delivery letter, CompletableFuture<Receipt> receipt) {}
 
-    private final Session session;
+    private final Call call;
     private final LetterOwner owner;
     private final @Nullable String target;
     private final Originals originals;
@@ -60,42 +59,24 @@ final class Redriving {
      *
      * @param target stream for all letters; null = the streams that they come from
      */
-    Redriving(Session session, LetterOwner owner, @Nullable String target) {
-        this.session = session;
+    Redriving(Call call, LetterOwner owner, @Nullable String target) {
+        this.call = call;
         this.owner = owner;
         this.target = target;
-        this.originals = new Originals(session.client());
-        this.sentBefore = new SentBefore(session);
-    }
-
-    /**
-     * Returns the name of the group that remembers which letters of another group were sent back.
-     */
-    static String groupOf(String group) {
-        String name = PREFIX + group;
-        return name.length() <= 100 ? name : name.substring(0, 100);
-    }
-
-    /** Returns whether a group only remembers the letters of one of the other groups. */
-    static boolean isItsGroup(GroupInfo group, List<GroupInfo> others) {
-        return LetterOwner.isMemoryOfPipeline(group.name())
-                || (group.name().startsWith(PREFIX)
-                        && others.stream()
-                                .anyMatch(of ->
-                                        of.namespace().equals(group.namespace())
-                                                && groupOf(of.name()).equals(group.name())));
+        this.originals = new Originals(call.client());
+        this.sentBefore = new SentBefore(call);
     }
 
     /** Sends at most {@code most} letters. */
     Result run(long most) {
         String letters = owner.letters();
         long sent = 0;
-        if (DlqCommand.offsets(session, letters) == 0) {
+        if (StreamSize.offsets(call, letters) == 0) {
             return new Result(0, 0);
         }
         String remember = owner.memory();
         try (Consumer consumer =
-                session.client()
+                call.client()
                         .subscription(letters)
                         .group(remember)
                         .from(StartAt.first())
@@ -120,7 +101,7 @@ final class Redriving {
 
     /** Returns whether only letters are left that this redrive cannot send. */
     private boolean isDone(String remember) {
-        GroupInfo remembered = session.admin().group(remember);
+        GroupInfo remembered = call.admin().group(remember);
         return remembered.isComplete() && remembered.lag() <= kept.size();
     }
 
@@ -203,7 +184,7 @@ final class Redriving {
                 return null;
             }
             return publishFitting(
-                    publishers.computeIfAbsent(stream, session.client()::publisher), letter, whole);
+                    publishers.computeIfAbsent(stream, call.client()::publisher), letter, whole);
         } catch (HadronException.NotFound e) {
             goneStreams.put(stream, e.fault().message());
             throw e;
@@ -226,7 +207,7 @@ final class Redriving {
                                 .withoutHeader(ReservedHeaders.INSTANCE)
                                 .withoutHeader(ReservedHeaders.HOPS));
         if (!isTooLarge(bare)) {
-            session.say(
+            call.say(
                     nameOf(letter)
                             + " has no room for the header "
                             + DeadLetters.REDRIVEN_FROM
@@ -242,8 +223,7 @@ final class Redriving {
     }
 
     private boolean isOutTable(String stream) {
-        return session.admin().metadata(List.of(stream)).stream()
-                .anyMatch(StreamMetadata::outTable);
+        return call.admin().metadata(List.of(stream)).stream().anyMatch(StreamMetadata::outTable);
     }
 
     private static HadronException refused(String why) {
@@ -258,7 +238,7 @@ final class Redriving {
                     why.code() == ErrorCode.RECORD_TOO_LARGE
                             ? "; raise the stream's maxRecordSize, or choose another stream with --to"
                             : "";
-            session.say("kept " + nameOf(letter) + ": " + why.fault().message() + advice);
+            call.say("kept " + nameOf(letter) + ": " + why.fault().message() + advice);
         }
     }
 

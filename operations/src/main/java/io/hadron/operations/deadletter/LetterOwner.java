@@ -1,13 +1,16 @@
-package io.hadron.cli.group;
+package io.hadron.operations.deadletter;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hadron.cli.session.Session;
+import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Call;
+import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.RenderedYaml;
+import io.hadron.operations.Suggestions;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.util.List;
 
@@ -17,11 +20,10 @@ import java.util.List;
  * @param input name of the stream that it consumes
  * @param deadLetter name of its dead-letter stream; empty = none
  */
-record LetterOwner(
+public record LetterOwner(
         boolean pipeline, String namespace, String name, String input, String deadLetter) {
-    static final String HELP =
-            "[NAMESPACE/]NAME of a group or a pipeline; Pipeline/NAMESPACE/NAME if both exist.";
     private static final String PIPELINE = "Pipeline/";
+    private static final String GROUP_PREFIX = "redrive.";
     private static final String PIPELINE_PREFIX = "redrive-pipeline.";
 
     static LetterOwner of(GroupInfo group) {
@@ -41,12 +43,12 @@ record LetterOwner(
     }
 
     /** Finds an owner. A group with a dead-letter stream comes before a pipeline of its name. */
-    static LetterOwner find(Session session, String argument) {
+    public static LetterOwner find(Call call, ObjectNames names, String argument) {
         boolean named = argument.startsWith(PIPELINE);
         String rest = named ? argument.substring(PIPELINE.length()) : argument;
-        ObjectRef ref = session.names().ref("Pipeline", rest);
+        ObjectRef ref = names.ref("Pipeline", rest);
         List<LetterOwner> found =
-                session.admin().get("", ref.namespace(), ref.name()).stream()
+                call.admin().get("", ref.namespace(), ref.name()).stream()
                         .filter(object ->
                                 object.ref().kind().equals("Pipeline")
                                         || (!named && object.ref().kind().equals("Group")))
@@ -56,11 +58,19 @@ record LetterOwner(
             throw OperationFailure.failed("there is no " + ref, "list them with: hadron dlq list");
         }
         return found.isEmpty()
-                ? of(session.admin().group(session.group(rest)))
+                ? ofGroup(call, names.ref("Group", rest))
                 : found.stream()
                         .filter(owner -> !owner.deadLetter.isEmpty())
                         .findFirst()
                         .orElse(found.getFirst());
+    }
+
+    private static LetterOwner ofGroup(Call call, ObjectRef group) {
+        try {
+            return of(call.admin().group(group.namespace() + "/" + group.name()));
+        } catch (HadronException.NotFound e) {
+            throw Suggestions.explain(call, e, List.of(group));
+        }
     }
 
     String kind() {
@@ -76,7 +86,7 @@ record LetterOwner(
     }
 
     /** Returns the full name of the dead-letter stream, and fails if there is none. */
-    String letters() {
+    public String letters() {
         if (deadLetter.isEmpty()) {
             throw OperationFailure.failed(
                     "the " + kind() + " " + fullName() + " has no dead-letter stream",
@@ -89,15 +99,29 @@ record LetterOwner(
     String memory() {
         String whole = PIPELINE_PREFIX + name;
         if (!pipeline) {
-            return Redriving.groupOf(name);
+            return groupOf(name);
         }
         return whole.length() <= 100
                 ? whole
                 : whole.substring(0, 90) + "." + Integer.toHexString(name.hashCode());
     }
 
-    static boolean isMemoryOfPipeline(String group) {
-        return group.startsWith(PIPELINE_PREFIX);
+    /**
+     * Returns the name of the group that remembers which letters of another group were sent back.
+     */
+    private static String groupOf(String group) {
+        String name = GROUP_PREFIX + group;
+        return name.length() <= 100 ? name : name.substring(0, 100);
+    }
+
+    /** Returns whether a group only remembers the letters of one of the other groups. */
+    public static boolean isMemory(GroupInfo group, List<GroupInfo> others) {
+        return group.name().startsWith(PIPELINE_PREFIX)
+                || (group.name().startsWith(GROUP_PREFIX)
+                        && others.stream()
+                                .anyMatch(of ->
+                                        of.namespace().equals(group.namespace())
+                                                && groupOf(of.name()).equals(group.name())));
     }
 
     /** Tells whether the letter is this owner's, since several may share a dead-letter stream. */

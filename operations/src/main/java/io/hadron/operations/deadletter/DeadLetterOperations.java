@@ -1,0 +1,119 @@
+package io.hadron.operations.deadletter;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.Report;
+import io.hadron.operations.data.Backlog;
+import io.hadron.operations.data.RecordJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, shows, sends back and deletes dead letters. */
+public final class DeadLetterOperations {
+
+    private DeadLetterOperations() {}
+
+    /** Lists the groups and pipelines with a dead-letter stream; an empty namespace = all. */
+    public static List<ObjectNode> list(Call call, String namespace) {
+        List<GroupInfo> groups = call.admin().groups(namespace);
+        List<ObjectNode> rows = new ArrayList<>();
+        for (GroupInfo group : groups) {
+            if (!group.deadLetter().isEmpty()) {
+                rows.add(row(call, LetterOwner.of(group), groups));
+            }
+        }
+        call.admin().get("Pipeline", namespace, "").stream()
+                .map(LetterOwner::of)
+                .filter(owner -> !owner.deadLetter().isEmpty())
+                .forEach(owner -> rows.add(row(call, owner, groups)));
+        return rows;
+    }
+
+    private static ObjectNode row(Call call, LetterOwner owner, List<GroupInfo> all) {
+        String stream = owner.letters();
+        long records = StreamSize.records(call, stream);
+        String redrive = owner.memory();
+        long waiting =
+                all.stream()
+                        .filter(other -> other.namespace().equals(owner.namespace()))
+                        .filter(other -> other.name().equals(redrive))
+                        .mapToLong(GroupInfo::lag)
+                        .findFirst()
+                        .orElse(records);
+        ObjectNode row =
+                Json.object()
+                        .put("namespace", owner.namespace())
+                        .put("group", owner.pipeline() ? "" : owner.name())
+                        .put("stream", stream)
+                        .put("records", records)
+                        .put("toRedrive", waiting);
+        return owner.pipeline() ? row.put("pipeline", owner.name()) : row;
+    }
+
+    /** Passes the owner's oldest letters to {@code each}, at most {@code count}. */
+    public static void show(Call call, LetterOwner owner, long count, Consumer<ObjectNode> each) {
+        RecordJson records = new RecordJson(false);
+        AtomicLong shown = new AtomicLong();
+        Backlog.read(
+                call,
+                owner.letters(),
+                StartAt.first(),
+                record -> {
+                    if (shown.get() < count && owner.owns(record)) {
+                        each.accept(DeadLetters.json(record, records));
+                        shown.incrementAndGet();
+                    }
+                    return shown.get() < count;
+                });
+    }
+
+    /**
+     * Sends at most {@code count} letters back, each only once. The call receives the reason for
+     * each letter that is kept.
+     *
+     * @param target stream for all letters; null = the streams that they come from
+     */
+    public static Report<ObjectNode> redrive(
+            Call call, LetterOwner owner, @Nullable String target, long count) {
+        Redriving.Result result = new Redriving(call, owner, target).run(count);
+        ObjectNode node =
+                Json.object()
+                        .put(owner.kind(), owner.fullName())
+                        .put("from", owner.letters())
+                        .put("redriven", result.sent())
+                        .put("kept", result.kept());
+        return Report.of(node).withShortfallIf(result.kept() > 0, FailureKind.FAILED);
+    }
+
+    /**
+     * Deletes all records of the owner's dead-letter stream.
+     *
+     * @param confirm receives their number, and throws to keep them
+     */
+    public static ObjectNode purge(Call call, LetterOwner owner, LongConsumer confirm) {
+        String stream = owner.letters();
+        long records = StreamSize.records(call, stream);
+        confirm.accept(records);
+        boolean all = true;
+        for (PartitionOffsets before : call.admin().offsets(stream, StartAt.latest())) {
+            // Delete only the current records: letters that arrive in the meantime stay.
+            all &=
+                    call.admin().trim(stream, before.partition(), before.committedEnd())
+                            >= before.committedEnd();
+        }
+        long purged = all ? records : Math.max(0, records - StreamSize.records(call, stream));
+        return Json.object()
+                .put(owner.kind(), owner.fullName())
+                .put("stream", stream)
+                .put("purged", purged);
+    }
+}

@@ -1,0 +1,5 @@
+/** Operations on consumer groups. */
+@NullMarked
+package io.hadron.operations.group;
+
+import org.jspecify.annotations.NullMarked;
