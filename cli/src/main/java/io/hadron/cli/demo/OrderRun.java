@@ -1,7 +1,7 @@
 package io.hadron.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.pipeline.PipelineJson;
+import io.hadron.cli.pipeline.PipelineText;
 import io.hadron.cli.pipeline.Timeline;
 import io.hadron.cli.session.Session;
 import io.hadron.client.Event;
@@ -20,6 +20,7 @@ import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.pipeline.PipelineJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ final class OrderRun {
                                     now.instances().done() + now.instances().parked()
                                                     == flights.size()
                                             && now.instances().running() == 0);
-            session.say("\n$ hadron pipeline list\n" + PipelineJson.text(PipelineJson.of(stuck)));
+            session.say("\n$ hadron pipeline list\n" + PipelineText.of(PipelineJson.of(stuck)));
             String id = admin.instances(PIPELINE, InstanceFilter.PARKED).getFirst().id();
             session.say(
                     "$ hadron pipeline show "
@@ -158,7 +159,7 @@ final class OrderRun {
         while (!now.unanswered().isEmpty() || !reached.test(now)) {
             if (System.nanoTime() - deadline > 0) {
                 throw OperationFailure.failed(
-                        "the pipeline does not finish:\n" + PipelineJson.text(PipelineJson.of(now)),
+                        "the pipeline does not finish:\n" + PipelineText.of(PipelineJson.of(now)),
                         "see the node's log");
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);

@@ -1,24 +1,25 @@
 package io.hadron.cli.pipeline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.HadronException;
+import io.hadron.client.HadronClient;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.pipeline.InstanceChoice;
+import io.hadron.operations.pipeline.PipelineOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,32 +51,21 @@ public final class PipelineCommand {
 
         @Override
         protected int run(Session session) {
-            PipelineAdmin admin = session.admin().pipelines();
-            List<PipelineInfo> all =
+            // A missing node is reported before a wrong name.
+            HadronClient _ = session.client();
+            Report<List<ObjectNode>> report =
                     pipeline == null
-                            ? admin.list(
-                                    Objects.requireNonNullElse(session.options().namespace(), ""))
-                            : List.of(admin.describe(session.pipeline(pipeline)));
-            List<ObjectNode> rows = all.stream().map(PipelineJson::of).toList();
-            if (session.output().isTable()) {
-                session.output()
-                        .print(
-                                rows.stream()
-                                        .map(PipelineJson::text)
-                                        .collect(Collectors.joining("\n")));
-            } else {
-                session.output().rows(rows, new Table());
+                            ? PipelineOperations.list(session, session.listedNamespace())
+                            : PipelineOperations.listOne(session, session.pipeline(pipeline));
+            if (!session.output().isTable()) {
+                return session.print(report, new Table());
             }
-            if (all.isEmpty()) {
-                session.say(
-                        "There are no pipelines. Apply a document of kind Pipeline; hadron demo pipeline shows one.");
-            }
-            boolean complete = all.stream().allMatch(info -> info.unanswered().isEmpty());
-            if (!complete) {
-                session.say(
-                        "warning: the figures are incomplete, because partitions have not answered; see hadron cluster status");
-            }
-            return complete ? ExitCode.OK : ExitCode.UNAVAILABLE;
+            session.output()
+                    .print(
+                            report.json().stream()
+                                    .map(PipelineText::of)
+                                    .collect(Collectors.joining("\n")));
+            return session.finish(report);
         }
     }
 
@@ -97,6 +87,16 @@ public final class PipelineCommand {
             name = "instances",
             description = "List the open instances, and the ended ones that are kept.")
     static final class Instances extends OfPipeline {
+        private static final Table TABLE =
+                new Table(
+                        Column.text("INSTANCE", "id"),
+                        Column.text("STATE", "state"),
+                        Column.text("AT", "at"),
+                        Column.text("KEY", "key"),
+                        Column.text("TYPE", "type"),
+                        Column.millis("AGE", "ageMs"),
+                        Column.text("LAST FAILURE", "reason"));
+
         @Option(names = "--parked", description = "Only those with a parked stage.")
         private boolean parked;
 
@@ -117,28 +117,8 @@ public final class PipelineCommand {
 
         @Override
         int run(Session session, String name) {
-            if (limit < 1 || limit == Integer.MAX_VALUE) {
-                throw OperationFailure.usage("--limit is out of range", "for instance --limit 100");
-            }
-            List<InstanceInfo> found =
-                    session.admin()
-                            .pipelines()
-                            .instances(
-                                    name, new InstanceFilter(parked, open, stage, key, limit + 1));
-            session.output()
-                    .rows(
-                            found.stream()
-                                    .limit(limit)
-                                    .map(info -> InstanceJson.row(name, info))
-                                    .toList(),
-                            InstanceJson.TABLE);
-            if (found.size() > limit) {
-                session.say(
-                        "There are more than "
-                                + Figures.count(limit)
-                                + "; raise --limit, or narrow the list.");
-            }
-            return ExitCode.OK;
+            InstanceFilter filter = new InstanceFilter(parked, open, stage, key, limit);
+            return session.print(PipelineOperations.instances(session, name, filter), TABLE);
         }
     }
 
@@ -154,16 +134,16 @@ public final class PipelineCommand {
 
         @Override
         int run(Session session, String name) {
-            PipelineAdmin admin = session.admin().pipelines();
-            InstanceInfo info = admin.instance(name, id);
-            session.output()
-                    .object(
-                            InstanceJson.whole(name, info),
-                            _ ->
-                                    Timeline.text(
-                                            name,
-                                            info,
-                                            info.ended() == null ? admin.describe(name) : null));
+            if (session.output().isTable()) {
+                // The text needs the node's clock and the pipeline's workers, which the JSON lacks.
+                PipelineAdmin admin = session.admin().pipelines();
+                InstanceInfo info = admin.instance(name, id);
+                PipelineInfo figures = info.ended() == null ? admin.describe(name) : null;
+                session.output().print(Timeline.text(name, info, figures));
+            } else {
+                session.output()
+                        .object(PipelineOperations.instance(session, name, id), Objects::toString);
+            }
             return ExitCode.OK;
         }
     }
@@ -186,64 +166,25 @@ public final class PipelineCommand {
                 description = "With --parked: only at this stage.")
         private String stage = "";
 
-        /** Changes the instances. One that cannot be changed does not stop the others. */
-        final int change(
-                Session session,
-                String name,
-                String verb,
-                Predicate<String> one,
-                ToLongFunction<String> all) {
+        final InstanceChoice choice(String name) {
             if (parked != ids.isEmpty() || (!parked && !stage.isEmpty())) {
                 throw OperationFailure.usage(
                         "name instances, or use --parked with or without --stage",
                         "hadron pipeline instances " + name + " --parked lists them");
             }
-            long changed = parked ? all.applyAsLong(stage) : 0;
-            if (parked
-                    && changed == 0
-                    && session.admin().pipelines().describe(name).instances().parked() > 0) {
-                session.say(
-                        "The parked instances are at other stages, or can only be cancelled: hadron pipeline instances "
-                                + name
-                                + " --parked");
-            }
-            RuntimeException failure = null;
-            for (String id : ids) {
-                try {
-                    if (!one.test(id)) {
-                        throw OperationFailure.failed(
-                                name + " " + id + " is not parked",
-                                "hadron pipeline show " + name + " " + id);
-                    }
-                    changed++;
-                } catch (HadronException.NotFound
-                        | HadronException.Conflict
-                        | HadronException.Invalid
-                        | OperationFailure e) {
-                    if (failure != null) {
-                        session.say("error: " + failure.getMessage());
-                    }
-                    failure = e;
-                }
-            }
+            return parked ? new InstanceChoice.Parked(stage) : new InstanceChoice.Named(ids);
+        }
+
+        static int print(Session session, Report<ObjectNode> report, String verb) {
+            long changed = report.json().path(verb).asLong();
             String line =
                     Figures.count(changed)
                             + (changed == 1 ? " instance " : " instances ")
                             + verb
                             + ".\n";
-            if (failure == null || changed > 0) {
-                session.output()
-                        .object(Json.object().put("pipeline", name).put(verb, changed), _ -> line);
-                session.output().flush();
-            }
-            if (failure != null) {
-                throw failure;
-            }
-            return ExitCode.OK;
-        }
-
-        final boolean isForAll() {
-            return parked && ids.isEmpty();
+            session.output().object(report.json(), _ -> line);
+            session.output().flush();
+            return session.finish(report);
         }
     }
 
@@ -251,12 +192,7 @@ public final class PipelineCommand {
     static final class Retry extends OfInstances {
         @Override
         int run(Session session, String name) {
-            return change(
-                    session,
-                    name,
-                    "retried",
-                    id -> session.admin().pipelines().retry(name, id),
-                    stage -> session.admin().pipelines().retryParked(name, stage));
+            return print(session, PipelineOperations.retry(session, name, choice(name)), "retried");
         }
     }
 
@@ -269,18 +205,11 @@ public final class PipelineCommand {
 
         @Override
         int run(Session session, String name) {
-            if (isForAll()) {
+            InstanceChoice choice = choice(name);
+            if (choice instanceof InstanceChoice.Parked) {
                 Confirmation.ask(session, yes, "Cancel the parked instances of " + name + "?");
             }
-            return change(
-                    session,
-                    name,
-                    "cancelled",
-                    id -> {
-                        session.admin().pipelines().cancel(name, id);
-                        return true;
-                    },
-                    stage -> session.admin().pipelines().cancelParked(name, stage));
+            return print(session, PipelineOperations.cancel(session, name, choice), "cancelled");
         }
     }
 
@@ -300,11 +229,10 @@ public final class PipelineCommand {
 
         @Override
         int run(Session session, String name) {
-            String run = session.admin().pipelines().rerun(name, id, from);
             session.output()
                     .object(
-                            Json.object().put("pipeline", name).put("id", run),
-                            _ -> "Started " + name + " " + run + ".\n");
+                            PipelineOperations.rerun(session, name, id, from),
+                            run -> "Started " + name + " " + run.path("id").asText() + ".\n");
             return ExitCode.OK;
         }
     }
@@ -313,11 +241,8 @@ public final class PipelineCommand {
     static final class Pause extends OfPipeline {
         @Override
         int run(Session session, String name) {
-            session.admin().pipelines().pause(name);
             session.output()
-                    .object(
-                            Json.object().put("pipeline", name).put("paused", true),
-                            _ -> name + " is paused.\n");
+                    .object(PipelineOperations.pause(session, name), _ -> name + " is paused.\n");
             return ExitCode.OK;
         }
     }
@@ -326,11 +251,8 @@ public final class PipelineCommand {
     static final class Resume extends OfPipeline {
         @Override
         int run(Session session, String name) {
-            session.admin().pipelines().resume(name);
             session.output()
-                    .object(
-                            Json.object().put("pipeline", name).put("paused", false),
-                            _ -> name + " runs.\n");
+                    .object(PipelineOperations.resume(session, name), _ -> name + " runs.\n");
             return ExitCode.OK;
         }
     }

@@ -5,6 +5,8 @@ import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.core.model.StageSpec;
+import io.hadron.operations.Json;
+import io.hadron.operations.pipeline.TaskLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -119,7 +121,8 @@ final class StagePrograms implements AutoCloseable {
     private Result run(Program program, StageTask task)
             throws InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + task.timeout().plus(SLACK).toNanos();
-        program.write((lines.task(task) + "\n").getBytes(StandardCharsets.UTF_8), !kept);
+        program.write(
+                (Json.compact(lines.task(task)) + "\n").getBytes(StandardCharsets.UTF_8), !kept);
         StageOutcome outcome = null;
         for (String line = program.next(deadline); line != null; line = program.next(deadline)) {
             if (line.isBlank()) {

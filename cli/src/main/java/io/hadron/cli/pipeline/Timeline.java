@@ -4,6 +4,7 @@ import io.hadron.cli.output.Table;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
+import io.hadron.operations.pipeline.Stages;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,21 +52,8 @@ public final class Timeline {
         return new Timeline(pipeline, info, figures).write();
     }
 
-    /** Returns the parked stages, or else the stages that are ready or running. */
-    static List<String> at(InstanceInfo info) {
-        List<String> parked = stagesIn(info, Set.of("PARKED"));
-        return parked.isEmpty() ? stagesIn(info, Set.of("READY", "RUNNING")) : parked;
-    }
-
-    private static List<String> stagesIn(InstanceInfo info, Set<String> states) {
-        return info.stages().stream()
-                .filter(stage -> states.contains(stage.state()))
-                .map(InstanceInfo.Stage::name)
-                .toList();
-    }
-
     private String write() {
-        boolean parked = !stagesIn(info, Set.of("PARKED")).isEmpty();
+        boolean parked = !Stages.parked(info).isEmpty();
         out.append(Table.oneLine(head(parked))).append('\n');
         line(info.started(), "", "started");
         Map<String, Integer> attempts = new HashMap<>();
@@ -127,7 +114,7 @@ public final class Timeline {
                 + (info.run() > 1 ? "#" + info.run() : "")
                 + "  "
                 + (parked ? "PARKED" : info.state())
-                + (at(info).isEmpty() ? "" : " at " + String.join(", ", at(info)))
+                + (Stages.at(info).isEmpty() ? "" : " at " + String.join(", ", Stages.at(info)))
                 + (about.isEmpty() ? "" : "  " + String.join(", ", about))
                 + "  revision "
                 + info.revision()

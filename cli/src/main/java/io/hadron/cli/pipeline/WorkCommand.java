@@ -5,6 +5,7 @@ import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.StageWorker;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.pipeline.TaskLines;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.group.GroupText;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
-import io.hadron.cli.pipeline.PipelineJson;
+import io.hadron.cli.pipeline.PipelineText;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
@@ -18,6 +18,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Suggestions;
 import io.hadron.operations.group.GroupJson;
+import io.hadron.operations.pipeline.PipelineJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class DescribeCommand extends CliCommand {
         if (node.path("kind").asText().equals("Group")) {
             out.append('\n').append(GroupText.of(status));
         } else if (node.path("kind").asText().equals("Pipeline")) {
-            out.append('\n').append(PipelineJson.text(status));
+            out.append('\n').append(PipelineText.of(status));
         } else if (status.path("partitions").isArray()) {
             List<JsonNode> rows = new ArrayList<>();
             status.path("partitions").forEach(rows::add);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hadron.client.Event;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
+import io.hadron.operations.pipeline.TaskLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.hadron.cli.pipeline;
+package io.hadron.operations.pipeline;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The lines of JSON that a stage's program reads and prints. Failures are {@link
  * IllegalArgumentException}; their message names the mistake.
  */
-final class TaskLines {
+public final class TaskLines {
     private static final List<String> RESULTS =
             List.of(
                     "outputs",
@@ -41,14 +41,19 @@ final class TaskLines {
 
     private final RecordJson records;
 
-    /** One output line of the handler: a time extension or a result. */
-    record Answer(@Nullable Duration extension, @Nullable StageOutcome outcome, boolean named) {}
+    /**
+     * One output line of the handler: a time extension or a result.
+     *
+     * @param named true if the result repeats the idempotency key of its task
+     */
+    public record Answer(
+            @Nullable Duration extension, @Nullable StageOutcome outcome, boolean named) {}
 
-    TaskLines(boolean jsonValues) {
+    public TaskLines(boolean jsonValues) {
         this.records = new RecordJson(jsonValues);
     }
 
-    String task(StageTask task) {
+    public ObjectNode task(StageTask task) {
         ObjectNode node =
                 Json.object()
                         .put("pipeline", task.pipeline())
@@ -59,13 +64,15 @@ final class TaskLines {
         node.set("root", records.of(task.root()));
         ObjectNode inputs = node.putObject("inputs");
         task.inputs().forEach((name, input) -> inputs.set(name, records.of(input)));
-        return Json.compact(node);
+        return node;
     }
 
     /**
+     * Parses one output line of the handler.
+     *
      * @param key the idempotency key of the task that the line must answer
      */
-    static Answer answer(String line, String key) {
+    public static Answer answer(String line, String key) {
         JsonNode node = parse(line.startsWith("\uFEFF") ? line.substring(1) : line);
         node.fieldNames()
                 .forEachRemaining(name -> {

@@ -1,9 +1,7 @@
-package io.hadron.cli.pipeline;
+package io.hadron.operations.pipeline;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.output.Column;
-import io.hadron.cli.output.Table;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.operations.Json;
 import java.time.Duration;
@@ -12,15 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts instances to JSON. */
 final class InstanceJson {
-    static final Table TABLE =
-            new Table(
-                    Column.text("INSTANCE", "id"),
-                    Column.text("STATE", "state"),
-                    Column.text("AT", "at"),
-                    Column.text("KEY", "key"),
-                    Column.text("TYPE", "type"),
-                    Column.millis("AGE", "ageMs"),
-                    Column.text("LAST FAILURE", "reason"));
 
     private InstanceJson() {}
 
@@ -37,7 +26,7 @@ final class InstanceJson {
                 .put("id", info.id())
                 .put("run", info.run())
                 .put("state", info.state())
-                .put("at", String.join(",", Timeline.at(info)))
+                .put("at", String.join(",", Stages.at(info)))
                 .put("revision", info.revision())
                 .put("key", info.event().key())
                 .put("type", info.event().type())

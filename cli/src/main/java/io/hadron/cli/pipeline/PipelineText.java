@@ -1,18 +1,14 @@
 package io.hadron.cli.pipeline;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
-import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
-import io.hadron.operations.Json;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts the figures of pipelines to JSON and to text. */
-public final class PipelineJson {
+/** The figures of a pipeline as text for people. */
+public final class PipelineText {
     private static final Table STAGES =
             new Table(
                     Column.text("STAGE", "name"),
@@ -32,52 +28,9 @@ public final class PipelineJson {
                                             : Figures.age(row.path("oldestMs").asLong()),
                             true));
 
-    private PipelineJson() {}
+    private PipelineText() {}
 
-    public static ObjectNode of(PipelineInfo info) {
-        PipelineInfo.Instances instances = info.instances();
-        int slash = info.name().indexOf('/');
-        ObjectNode node =
-                Json.object()
-                        .put("namespace", info.name().substring(0, slash))
-                        .put("name", info.name().substring(slash + 1))
-                        .put("input", info.input())
-                        .put("revision", info.revision())
-                        .put("paused", info.paused())
-                        .put("lag", info.lag())
-                        .put("open", instances.open())
-                        .put("running", instances.running())
-                        .put("parked", instances.parked())
-                        .put("started", instances.started())
-                        .put("done", instances.done())
-                        .put("cancelled", instances.cancelled())
-                        .put("deadLettered", instances.deadLettered())
-                        .put("lost", instances.lost())
-                        .put("unmatched", instances.unmatched())
-                        .put("unplaced", info.unplaced());
-        ArrayNode stages = node.putArray("stages");
-        for (PipelineInfo.Stage stage : info.stages()) {
-            ObjectNode row =
-                    stages.addObject()
-                            .put("name", stage.name())
-                            .put("waiting", stage.waiting())
-                            .put("backingOff", stage.backingOff())
-                            .put("inFlight", stage.inFlight())
-                            .put("parked", stage.parked())
-                            .put("done", stage.done())
-                            .put("failed", stage.failed())
-                            .put("oldestMs", stage.oldest().toMillis());
-            stage.workers().forEach(row.putArray("workers")::add);
-        }
-        info.problems().forEach(node.putArray("problems")::add);
-        ArrayNode unanswered = node.putArray("unanswered");
-        info.unanswered()
-                .forEach((partition, reason) ->
-                        unanswered.addObject().put("partition", partition).put("reason", reason));
-        return node;
-    }
-
-    public static String text(JsonNode node) {
+    public static String of(JsonNode node) {
         String name = node.path("namespace").asText() + "/" + node.path("name").asText();
         StringBuilder out =
                 new StringBuilder(

@@ -1,0 +1,28 @@
+package io.hadron.operations.pipeline;
+
+import io.hadron.client.admin.InstanceInfo;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the stages at which an instance stands. */
+public final class Stages {
+
+    private Stages() {}
+
+    public static List<String> parked(InstanceInfo info) {
+        return stagesIn(info, Set.of("PARKED"));
+    }
+
+    /** Returns the parked stages, or else the stages that are ready or running. */
+    public static List<String> at(InstanceInfo info) {
+        List<String> parked = parked(info);
+        return parked.isEmpty() ? stagesIn(info, Set.of("READY", "RUNNING")) : parked;
+    }
+
+    private static List<String> stagesIn(InstanceInfo info, Set<String> states) {
+        return info.stages().stream()
+                .filter(stage -> states.contains(stage.state()))
+                .map(InstanceInfo.Stage::name)
+                .toList();
+    }
+}
