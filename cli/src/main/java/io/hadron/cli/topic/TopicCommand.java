@@ -10,7 +10,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
-import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
 import io.hadron.client.Responder;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicHandler;
@@ -21,7 +21,9 @@ import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.LineReader;
-import io.hadron.operations.data.RecordJson;
+import io.hadron.operations.topic.Envelope;
+import io.hadron.operations.topic.TopicJson;
+import io.hadron.operations.topic.TopicOperations;
 import io.hadron.proto.TopicNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,29 +82,13 @@ public final class TopicCommand {
                 description = "Send a CloudEvent of this type.")
         private @Nullable String type;
 
-        Event event(byte @Nullable [] value) {
-            Event event =
-                    type == null
-                            ? Event.record((byte[]) null, value)
-                            : Event.ofType(type, Objects.requireNonNullElse(value, new byte[0]));
-            for (Map.Entry<String, String> header : headers.entrySet()) {
-                event = event.header(header.getKey(), header.getValue());
-            }
-            return key == null ? event : event.key(key);
+        Envelope envelope() {
+            return new Envelope(key, headers, type);
         }
     }
 
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static ObjectNode json(TopicMessage message, boolean jsonValues) {
-        ObjectNode node = Json.object().put("topic", message.topic());
-        node.setAll(
-                new RecordJson(jsonValues)
-                        .of(message)
-                        .remove(List.of("stream", "partition", "offset", "term", "attempt")));
-        return node.put("dropped", message.dropped());
     }
 
     private static String value(ObjectNode node) {
@@ -166,32 +152,16 @@ public final class TopicCommand {
 
         @Override
         protected int run(Session session) throws IOException {
-            Topics topics = session.client().topics();
             long count = values.size();
-            values.forEach(value -> topics.publish(topic, content.event(utf8(value))));
             if (values.isEmpty()) {
-                try (LastStep last = new LastStep(topics::flush, session::say);
-                        LineReader lines =
-                                new LineReader(
-                                        new TextStream(session.env().in()),
-                                        TopicNames.MAX_BATCH_BYTES)) {
-                    for (byte[] line = last.outside(lines::next);
-                            line != null;
-                            line = last.outside(lines::next)) {
-                        if (line.length > 0) {
-                            topics.publish(topic, content.event(line));
-                            count++;
-                        }
-                    }
-                } catch (LineReader.TooLongException e) {
-                    throw OperationFailure.failed(
-                            String.valueOf(e.getMessage()),
-                            "a topic message has at most 512 KiB; "
-                                    + count
-                                    + " were published before it");
-                }
+                count = publishLines(session);
+            } else {
+                TopicOperations.publish(
+                        session,
+                        topic,
+                        content.envelope(),
+                        values.stream().map(TopicCommand::utf8).toList());
             }
-            topics.flush();
             session.say(
                     "Published "
                             + Figures.count(count)
@@ -200,6 +170,34 @@ public final class TopicCommand {
                             + topic
                             + ".");
             return ExitCode.OK;
+        }
+
+        private long publishLines(Session session) throws IOException {
+            Topics topics = session.client().topics();
+            Envelope envelope = content.envelope();
+            long count = 0;
+            try (LastStep last = new LastStep(topics::flush, session::say);
+                    LineReader lines =
+                            new LineReader(
+                                    new TextStream(session.env().in()),
+                                    TopicNames.MAX_BATCH_BYTES)) {
+                for (byte[] line = last.outside(lines::next);
+                        line != null;
+                        line = last.outside(lines::next)) {
+                    if (line.length > 0) {
+                        topics.publish(topic, envelope.event(line));
+                        count++;
+                    }
+                }
+            } catch (LineReader.TooLongException e) {
+                throw OperationFailure.failed(
+                        String.valueOf(e.getMessage()),
+                        "a topic message has at most 512 KiB; "
+                                + count
+                                + " were published before it");
+            }
+            topics.flush();
+            return count;
         }
     }
 
@@ -230,7 +228,8 @@ public final class TopicCommand {
         protected int run(Session session) {
             AtomicLong seen = new AtomicLong();
             AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
-            Topics topics = session.client().topics();
+            // A missing node is reported before an empty list is printed.
+            HadronClient _ = session.client();
             int code;
             try (StopSignal stop = new StopSignal();
                     RowStream rows =
@@ -253,9 +252,7 @@ public final class TopicCommand {
                             }
                         };
                 try (Subscription subscription =
-                        queue == null
-                                ? topics.subscribe(pattern, print)
-                                : topics.subscribe(pattern, queue, print)) {
+                        TopicOperations.subscribe(session, pattern, queue, print)) {
                     started.complete(subscription);
                     session.say("Listening on " + pattern + ". Ctrl-C ends.");
                     code = follow(session, stop, subscription, seen, count);
@@ -275,7 +272,7 @@ public final class TopicCommand {
                                 Objects.requireNonNullElse(message.value(), new byte[0]),
                                 utf8("\n")));
             } else {
-                rows.write(json(message, jsonValues));
+                rows.write(TopicJson.of(message, jsonValues));
             }
             rows.flush();
         }
@@ -296,9 +293,9 @@ public final class TopicCommand {
 
         @Override
         protected int run(Session session) {
-            TopicMessage reply =
-                    session.client().topics().request(topic, content.event(utf8(value)));
-            session.output().object(json(reply, false), node -> Table.oneLine(value(node)) + "\n");
+            ObjectNode reply =
+                    TopicOperations.request(session, topic, content.envelope(), utf8(value));
+            session.output().object(reply, node -> Table.oneLine(value(node)) + "\n");
             return ExitCode.OK;
         }
     }
@@ -338,11 +335,12 @@ public final class TopicCommand {
             Set<Program> running = ConcurrentHashMap.newKeySet();
             CompletableFuture<Subscription> started = new CompletableFuture<>();
             CompletableFuture<Boolean> overdue = new CompletableFuture<>();
+            Envelope envelope = content.envelope();
             Responder responder =
                     request -> {
                         boolean last = seen.incrementAndGet() >= count;
                         try {
-                            return content.event(
+                            return envelope.event(
                                     command != null
                                             ? execute(session, command, request, running)
                                             : value != null ? utf8(value) : request.value());

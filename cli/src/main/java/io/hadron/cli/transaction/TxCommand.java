@@ -6,12 +6,10 @@ import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.TransactionOutcome;
-import io.hadron.client.admin.TransactionInfo;
-import io.hadron.client.admin.TransactionList;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
-import java.util.Locale;
+import io.hadron.operations.transaction.TransactionOperations;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -42,16 +40,7 @@ public final class TxCommand {
     static final class ListTransactions extends CliCommand {
         @Override
         protected int run(Session session) {
-            TransactionList list = session.admin().transactions();
-            session.output()
-                    .rows(list.transactions().stream().map(TxCommand::json).toList(), TABLE);
-            if (list.omitted() > 0) {
-                session.say(
-                        Figures.count(list.omitted()) + " younger transactions are not listed.");
-            }
-            list.unanswered()
-                    .forEach(problem -> session.say("warning: the list is incomplete: " + problem));
-            return list.unanswered().isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+            return session.print(TransactionOperations.list(session), TABLE);
         }
     }
 
@@ -67,8 +56,7 @@ public final class TxCommand {
 
         @Override
         protected int run(Session session) {
-            TransactionInfo info = session.admin().transaction(id);
-            session.output().object(json(info), node -> text(info));
+            session.output().object(TransactionOperations.describe(session, id), TxCommand::text);
             return ExitCode.OK;
         }
     }
@@ -85,11 +73,13 @@ public final class TxCommand {
 
         @Override
         protected int run(Session session) {
-            TransactionInfo info = session.admin().abortTransaction(id);
             session.output()
                     .object(
-                            outcome(info.id(), TransactionOutcome.ROLLED_BACK),
-                            node -> "Transaction " + info.id() + " is rolled back.\n");
+                            TransactionOperations.abort(session, id),
+                            node ->
+                                    "Transaction "
+                                            + node.path("id").asText()
+                                            + " is rolled back.\n");
             return ExitCode.OK;
         }
     }
@@ -109,55 +99,43 @@ public final class TxCommand {
 
         @Override
         protected int run(Session session) {
-            TransactionOutcome found = session.client().outcomeOf(id);
-            session.output().object(outcome(id, found), node -> found + "\n");
+            session.output()
+                    .object(
+                            TransactionOperations.outcome(session, id),
+                            node -> node.path("outcome").asText() + "\n");
             return ExitCode.OK;
         }
     }
 
-    private static ObjectNode outcome(String id, TransactionOutcome outcome) {
-        return Json.object().put("id", id).put("outcome", outcome.name());
-    }
-
-    private static ObjectNode json(TransactionInfo info) {
-        ObjectNode node =
-                Json.object()
-                        .put("id", info.id())
-                        .put("state", state(info))
-                        .put("ageMs", info.age().toMillis())
-                        .put("client", info.client())
-                        .put("records", info.records())
-                        .put("acks", info.acks())
-                        .put("waitsFor", info.waitsFor());
-        info.participants().forEach(node.putArray("participants")::add);
-        return node;
-    }
-
-    private static String state(TransactionInfo info) {
-        return info.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
-
-    private static String text(TransactionInfo info) {
-        String head = "Transaction " + info.id() + ": " + state(info) + "\n";
-        if (info.waitsFor().isEmpty()) {
+    private static String text(ObjectNode node) {
+        String client = node.path("client").asText();
+        String waitsFor = node.path("waitsFor").asText();
+        List<String> participants = Json.texts(node.path("participants"));
+        String head =
+                "Transaction "
+                        + node.path("id").asText()
+                        + ": "
+                        + node.path("state").asText()
+                        + "\n";
+        if (waitsFor.isEmpty()) {
             return head;
         }
         return head
                 + "  age:          "
-                + Figures.age(info.age().toMillis())
+                + Figures.age(node.path("ageMs").asLong())
                 + "\n  client:       "
-                + (info.client().isEmpty()
+                + (client.isEmpty()
                         ? "unknown"
-                        : info.client()
+                        : client
                                 + ", "
-                                + Figures.count(info.records())
+                                + Figures.count(node.path("records").asLong())
                                 + " records, "
-                                + Figures.count(info.acks())
+                                + Figures.count(node.path("acks").asLong())
                                 + " acks")
                 + "\n  participants: "
-                + (info.participants().isEmpty() ? "none" : String.join(", ", info.participants()))
+                + (participants.isEmpty() ? "none" : String.join(", ", participants))
                 + "\n  waits for:    "
-                + info.waitsFor()
+                + waitsFor
                 + "\n";
     }
 }

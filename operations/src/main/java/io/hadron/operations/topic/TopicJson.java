@@ -1,0 +1,22 @@
+package io.hadron.operations.topic;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.TopicMessage;
+import io.hadron.operations.Json;
+import io.hadron.operations.data.RecordJson;
+import java.util.List;
+
+/** Topic messages as JSON with stable field names. */
+public final class TopicJson {
+
+    private TopicJson() {}
+
+    public static ObjectNode of(TopicMessage message, boolean jsonValues) {
+        ObjectNode node = Json.object().put("topic", message.topic());
+        node.setAll(
+                new RecordJson(jsonValues)
+                        .of(message)
+                        .remove(List.of("stream", "partition", "offset", "term", "attempt")));
+        return node.put("dropped", message.dropped());
+    }
+}

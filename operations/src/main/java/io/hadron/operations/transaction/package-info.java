@@ -1,0 +1,5 @@
+/** Operations on transactions. */
+@NullMarked
+package io.hadron.operations.transaction;
+
+import org.jspecify.annotations.NullMarked;
