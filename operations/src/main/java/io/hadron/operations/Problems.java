@@ -31,4 +31,8 @@ public final class Problems {
         String advice = problem.advice().isEmpty() ? "" : "; " + problem.advice();
         return place + problem.message() + " [" + problem.code() + "]" + advice;
     }
+
+    public static String count(List<Problem> problems) {
+        return problems.size() == 1 ? "1 problem" : problems.size() + " problems";
+    }
 }

@@ -1,9 +1,9 @@
 package io.hadron.cli.schema;
 
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.operations.schema.ChangeOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,10 +23,10 @@ public final class ApplyCommand extends CliCommand {
     @Override
     protected int run(Session session) throws Exception {
         ChangeSet set = changes.read(session);
-        if (dryRun) {
-            return Planned.show(session, session.admin().plan(set));
-        }
-        new ChangePrinter(session.output()).print(session.admin().apply(set));
-        return ExitCode.OK;
+        return ChangePrinter.print(
+                session,
+                dryRun
+                        ? ChangeOperations.plan(session, set)
+                        : ChangeOperations.apply(session, set));
     }
 }

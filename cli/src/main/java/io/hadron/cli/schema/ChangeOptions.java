@@ -60,13 +60,10 @@ final class ChangeOptions {
         }
         List<String> allowed =
                 allowDataLoss.stream().map(text -> session.names().parse(text).toString()).toList();
-        ChangeSet changes =
-                ChangeSet.of(SourceFiles.read(session.env(), all))
-                        .withNamespace(session.target().namespace())
-                        .withAllowDataLoss(allowed)
-                        .withBranch(branch, revision)
-                        .withTakeOver(takeOver);
-        GroupStarts.check(session, changes);
-        return changes;
+        return ChangeSet.of(SourceFiles.read(session.env(), all))
+                .withNamespace(session.target().namespace())
+                .withAllowDataLoss(allowed)
+                .withBranch(branch, revision)
+                .withTakeOver(takeOver);
     }
 }

@@ -1,95 +1,65 @@
 package io.hadron.cli.schema;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Output;
-import io.hadron.client.admin.Change;
-import io.hadron.client.admin.ChangeResult;
-import io.hadron.operations.Json;
-import io.hadron.operations.Problems;
+import io.hadron.cli.session.Session;
+import io.hadron.operations.Report;
 import java.util.List;
 
 /** Prints changes as a diff for people or as JSON. */
 final class ChangePrinter {
-    private static final List<String> ACTIONS =
-            List.of("create", "change", "replace", "delete", "none");
 
     private final Output output;
 
-    ChangePrinter(Output output) {
+    private ChangePrinter(Output output) {
         this.output = output;
     }
 
-    void print(ChangeResult result) {
-        output.object(json(result), node -> diff(result));
+    /** Prints the changes, and then their problems. Returns the exit code. */
+    static int print(Session session, Report<ObjectNode> report) {
+        Output output = session.output();
+        output.object(report.json(), new ChangePrinter(output)::diff);
+        output.flush();
+        return session.finish(report);
     }
 
-    static ObjectNode json(ChangeResult result) {
-        ObjectNode root = Json.object();
-        root.put("applied", result.applied());
-        root.put("version", result.version());
-        ObjectNode summary = root.putObject("summary");
-        ACTIONS.forEach(action -> summary.put(action, count(result, action)));
-        ArrayNode changes = root.putArray("changes");
-        result.changes().forEach(change -> changes.add(json(change)));
-        root.set("problems", Problems.json(result.problems()));
-        return root;
-    }
-
-    private static ObjectNode json(Change change) {
-        ObjectNode node =
-                Json.object()
-                        .put("action", change.action())
-                        .put("object", change.object().toString())
-                        .put("kind", change.object().kind())
-                        .put("namespace", change.object().namespace())
-                        .put("name", change.object().name())
-                        .put("losesData", change.losesData())
-                        .put("loss", change.loss());
-        ArrayNode fields = node.putArray("fields");
-        change.fields()
-                .forEach(field ->
-                        fields.addObject()
-                                .put("field", field.field())
-                                .put("from", field.from())
-                                .put("to", field.to()));
-        if (!change.warnings().isEmpty()) {
-            change.warnings().forEach(node.putArray("warnings")::add);
-        }
-        return node;
-    }
-
-    private String diff(ChangeResult result) {
+    private String diff(JsonNode result) {
         StringBuilder out = new StringBuilder();
-        result.changes().stream()
-                .filter(change -> !change.action().equals("none"))
-                .forEach(change -> append(out, change));
+        for (JsonNode change : result.path("changes")) {
+            if (!change.path("action").asText().equals("none")) {
+                append(out, change);
+            }
+        }
         return out.append(summary(result)).append('\n').toString();
     }
 
-    private void append(StringBuilder out, Change change) {
-        String head = sign(change) + " " + change.action() + "  " + change.object();
-        out.append(colored(change, head));
-        if (change.losesData()) {
-            out.append("   ").append(output.red("LOSES DATA: " + change.loss()));
+    private void append(StringBuilder out, JsonNode change) {
+        String action = change.path("action").asText();
+        out.append(
+                colored(
+                        action,
+                        sign(action) + " " + action + "  " + change.path("object").asText()));
+        if (change.path("losesData").asBoolean()) {
+            out.append("   ").append(output.red("LOSES DATA: " + change.path("loss").asText()));
         }
         out.append('\n');
-        for (Change.FieldChange field : change.fields()) {
-            out.append("      ").append(field.field()).append(": ");
-            if (!field.from().isEmpty()) {
-                out.append(field.from()).append(field.to().isEmpty() ? "" : " -> ");
+        for (JsonNode field : change.path("fields")) {
+            String from = field.path("from").asText();
+            String to = field.path("to").asText();
+            out.append("      ").append(field.path("field").asText()).append(": ");
+            if (!from.isEmpty()) {
+                out.append(from).append(to.isEmpty() ? "" : " -> ");
             }
-            out.append(field.to().isEmpty() ? " (removed)" : field.to()).append('\n');
+            out.append(to.isEmpty() ? " (removed)" : to).append('\n');
         }
-        change.warnings()
-                .forEach(text ->
-                        out.append("      ")
-                                .append(output.yellow("WARNING: " + text))
-                                .append('\n'));
+        for (JsonNode warning : change.path("warnings")) {
+            out.append("      ").append(output.yellow("WARNING: " + warning.asText())).append('\n');
+        }
     }
 
-    private static String sign(Change change) {
-        return switch (change.action()) {
+    private static String sign(String action) {
+        return switch (action) {
             case "create" -> "+";
             case "delete" -> "-";
             case "replace" -> "!";
@@ -97,29 +67,24 @@ final class ChangePrinter {
         };
     }
 
-    private String colored(Change change, String text) {
-        return switch (change.action()) {
+    private String colored(String action, String text) {
+        return switch (action) {
             case "create" -> output.green(text);
             case "delete", "replace" -> output.red(text);
             default -> output.yellow(text);
         };
     }
 
-    private static String summary(ChangeResult result) {
-        String[] words =
-                result.applied()
-                        ? new String[] {"Applied", "created", "changed", "replaced", "deleted"}
-                        : new String[] {
-                            "Plan", "to create", "to change", "to replace", "to delete"
-                        };
-        StringBuilder out = new StringBuilder(words[0]).append(": ");
-        for (int i = 1; i < words.length; i++) {
-            out.append(count(result, ACTIONS.get(i - 1))).append(' ').append(words[i]).append(", ");
+    private static String summary(JsonNode result) {
+        boolean applied = result.path("applied").asBoolean();
+        JsonNode counts = result.path("summary");
+        StringBuilder out = new StringBuilder(applied ? "Applied: " : "Plan: ");
+        for (String action : List.of("create", "change", "replace", "delete")) {
+            out.append(counts.path(action).asLong())
+                    .append(' ')
+                    .append(applied ? action + "d" : "to " + action)
+                    .append(", ");
         }
-        return out.append(count(result, "none")).append(" unchanged.").toString();
-    }
-
-    private static long count(ChangeResult result, String action) {
-        return result.changes().stream().filter(c -> c.action().equals(action)).count();
+        return out.append(counts.path("none").asLong()).append(" unchanged.").toString();
     }
 }

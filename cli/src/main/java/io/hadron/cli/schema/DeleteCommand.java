@@ -1,12 +1,9 @@
 package io.hadron.cli.schema;
 
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.operations.OperationFailure;
-import io.hadron.operations.Suggestions;
+import io.hadron.operations.schema.ChangeOperations;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -36,21 +33,9 @@ public final class DeleteCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
-        List<ObjectRef> present = new ArrayList<>();
-        for (ObjectRef ref : session.names().list(words)) {
-            if (!session.admin().get(ref.kind(), ref.namespace(), ref.name()).isEmpty()) {
-                present.add(ref);
-            } else if (!ignoreMissing) {
-                OperationFailure missing = Suggestions.missing(session, ref);
-                throw new OperationFailure(
-                        missing.kind(), missing.text() + "; nothing was deleted", missing.advice());
-            }
-        }
-        ChangeResult result =
-                present.isEmpty()
-                        ? new ChangeResult(List.of(), List.of(), true, 0)
-                        : session.admin().delete(present, allowDataLoss, takeOver);
-        new ChangePrinter(session.output()).print(result);
-        return ExitCode.OK;
+        List<ObjectRef> refs = session.names().list(words);
+        return ChangePrinter.print(
+                session,
+                ChangeOperations.delete(session, refs, allowDataLoss, takeOver, ignoreMissing));
     }
 }

@@ -1,7 +1,6 @@
 package io.hadron.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.group.GroupText;
 import io.hadron.cli.output.Column;
@@ -10,15 +9,11 @@ import io.hadron.cli.pipeline.PipelineText;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.HadronException;
-import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.Suggestions;
-import io.hadron.operations.group.GroupJson;
-import io.hadron.operations.pipeline.PipelineJson;
+import io.hadron.operations.schema.ObjectOperations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,58 +42,9 @@ public final class DescribeCommand extends CliCommand {
             throw OperationFailure.usage(
                     "describe takes one object", "hadron describe Stream/shop/orders");
         }
-        ObjectRef ref = refs.getFirst();
-        try {
-            ObjectNode node = node(session, ref);
-            session.output().object(node, DescribeCommand::text);
-            return ExitCode.OK;
-        } catch (HadronException.NotFound e) {
-            throw Suggestions.missing(session, ref);
-        }
-    }
-
-    private static ObjectNode node(Session session, ObjectRef ref) {
-        ObjectDescription description = session.admin().describe(ref);
-        ObjectNode node = ObjectJson.of(description.object());
-        if (ref.kind().equals("Group")) {
-            node.set(
-                    "status",
-                    GroupJson.of(session.admin().group(ref.namespace() + "/" + ref.name())));
-        } else if (ref.kind().equals("Pipeline")) {
-            node.set(
-                    "status",
-                    PipelineJson.of(
-                            session.admin()
-                                    .pipelines()
-                                    .describe(ref.namespace() + "/" + ref.name())));
-        } else {
-            node.set("status", status(description));
-        }
-        return node;
-    }
-
-    private static ObjectNode status(ObjectDescription description) {
-        ObjectNode status = Json.object();
-        ArrayNode partitions = status.putArray("partitions");
-        for (ObjectDescription.PartitionStatus partition : description.partitions()) {
-            partitions
-                    .addObject()
-                    .put("partition", partition.index())
-                    .put("leader", partition.leader())
-                    .put("term", partition.term())
-                    .put("serving", partition.serving())
-                    .put("lowMark", partition.lowMark())
-                    .put("committedEnd", partition.committedEnd())
-                    .put("sizeBytes", partition.sizeBytes());
-            ObjectDescription.Ids ids = partition.ids();
-            if (ids != null) {
-                status.putObject("ids")
-                        .put("entries", ids.entries())
-                        .put("bytes", ids.bytes())
-                        .put("floor", ids.floor());
-            }
-        }
-        return description.partitions().isEmpty() ? Json.object() : status;
+        session.output()
+                .object(ObjectOperations.describe(session, refs.getFirst()), DescribeCommand::text);
+        return ExitCode.OK;
     }
 
     private static String text(ObjectNode node) {

@@ -1,5 +1,6 @@
 package io.hadron.cli.schema;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Format;
@@ -9,9 +10,9 @@ import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ObjectInfo;
-import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.ObjectNames;
-import io.hadron.operations.Suggestions;
+import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.schema.ObjectOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,7 @@ public final class GetCommand extends CliCommand {
                     Column.text("KIND", "kind"),
                     Column.text("NAMESPACE", "namespace"),
                     Column.text("NAME", "name"),
-                    new Column("SPEC", ObjectJson::brief, false),
+                    new Column("SPEC", GetCommand::brief, false),
                     Column.text("BRANCH", "branch"));
 
     @Parameters(
@@ -53,13 +54,11 @@ public final class GetCommand extends CliCommand {
         if (!isList && words.size() == 1 && !words.getFirst().contains("/")) {
             ObjectNames.kind(words.getFirst());
         }
-        List<ObjectInfo> objects = isList ? list(session) : named(session);
+        List<ObjectInfo> objects =
+                isList ? list(session) : ObjectOperations.get(session, session.names().list(words));
         Output output = session.output();
         if (output.format() == Format.YAML) {
-            for (int i = 0; i < objects.size(); i++) {
-                output.print(
-                        (i == 0 ? "" : "---\n") + objects.get(i).yaml().stripTrailing() + "\n");
-            }
+            output.print(ObjectOperations.documents(objects));
             return ExitCode.OK;
         }
         List<ObjectNode> rows = objects.stream().map(ObjectJson::of).toList();
@@ -73,19 +72,45 @@ public final class GetCommand extends CliCommand {
 
     private List<ObjectInfo> list(Session session) {
         String kind = words.isEmpty() ? "" : ObjectNames.kind(words.getFirst());
-        String given = session.options().namespace();
-        return session.admin().get(kind, given == null ? "" : given, "");
+        return ObjectOperations.list(session, kind, session.listedNamespace());
     }
 
-    private List<ObjectInfo> named(Session session) {
-        List<ObjectInfo> found = new ArrayList<>();
-        for (ObjectRef ref : session.names().list(words)) {
-            List<ObjectInfo> one = session.admin().get(ref.kind(), ref.namespace(), ref.name());
-            if (one.isEmpty()) {
-                throw Suggestions.missing(session, ref);
-            }
-            found.addAll(one);
-        }
-        return found;
+    /** Returns a short form of the specification, for tables. */
+    private static String brief(JsonNode node) {
+        JsonNode spec = node.path("spec");
+        return switch (node.path("kind").asText()) {
+            case "Stream" ->
+                    spec.path("partitions").asText()
+                            + " partitions, "
+                            + spec.path("replicas").asText()
+                            + " replicas"
+                            + retention(spec.path("retention"));
+            case "Group" ->
+                    "on "
+                            + spec.path("stream").asText()
+                            + ", ordering "
+                            + spec.path("ordering").asText()
+                            + (spec.has("deadLetter")
+                                    ? ", dead letters to " + spec.path("deadLetter").asText()
+                                    : "");
+            case "Pipeline" ->
+                    "on "
+                            + spec.path("input").asText()
+                            + ", stages "
+                            + String.join(
+                                    ", ",
+                                    spec.path("stages")
+                                            .valueStream()
+                                            .map(stage -> stage.path("name").asText())
+                                            .toList());
+            default -> "";
+        };
+    }
+
+    private static String retention(JsonNode retention) {
+        String time = retention.path("time").asText("");
+        String size = retention.path("size").asText("");
+        String both = time + (time.isEmpty() || size.isEmpty() ? "" : " or ") + size;
+        return both.isEmpty() ? ", kept forever" : ", kept " + both;
     }
 }

@@ -2,6 +2,8 @@ package io.hadron.cli.schema;
 
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
+import io.hadron.client.HadronClient;
+import io.hadron.operations.schema.ChangeOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -16,6 +18,8 @@ public final class PlanCommand extends CliCommand {
 
     @Override
     protected int run(Session session) throws Exception {
-        return Planned.show(session, session.admin().plan(changes.read(session)));
+        // A missing node is reported before any input is read.
+        HadronClient _ = session.client();
+        return ChangePrinter.print(session, ChangeOperations.plan(session, changes.read(session)));
     }
 }

@@ -4,13 +4,10 @@ import io.hadron.cli.output.Format;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.client.admin.ChangeResult;
-import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.admin.StreamOptions;
 import io.hadron.core.model.Dedupe;
-import io.hadron.operations.FailureKind;
-import io.hadron.operations.OperationFailure;
+import io.hadron.operations.schema.ChangeOperations;
+import io.hadron.operations.schema.NewStream;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -66,52 +63,13 @@ public final class StreamCommand {
         @Override
         protected int run(Session session) {
             ObjectRef ref = session.names().ref("Stream", stream);
-            String document =
-                    new StreamOptions(
-                                    positive("--partitions", partitions),
-                                    positive("--replicas", replicas),
-                                    retention,
-                                    0,
-                                    0)
-                            .document(ref.namespace(), ref.name());
-            if (ids != null) {
-                document +=
-                        (document.contains("\nspec:\n") ? "" : "spec:\n")
-                                + "  type: OutTable\n  dedupe:\n    ids: "
-                                + ids.text()
-                                + "\n";
-            }
+            NewStream wanted = new NewStream(ref, partitions, replicas, retention, ids);
             if (dryRun && session.output().format() == Format.YAML) {
-                session.output().print(document);
+                session.output().print(wanted.document());
                 return ExitCode.OK;
             }
-            ChangeSet changes = ChangeSet.of("stream create", document);
-            ChangeResult plan = session.admin().plan(changes);
-            boolean same =
-                    plan.problems().isEmpty()
-                            && plan.changes().stream()
-                                    .allMatch(change -> change.action().equals("none"));
-            if (!same && !session.admin().get("Stream", ref.namespace(), ref.name()).isEmpty()) {
-                throw new OperationFailure(
-                        FailureKind.CONFLICT,
-                        ref + " exists with other settings",
-                        "hadron get "
-                                + ref
-                                + " -o yaml > FILE, edit the file, then hadron apply FILE");
-            }
-            if (dryRun) {
-                return Planned.show(session, plan);
-            }
-            new ChangePrinter(session.output()).print(session.admin().apply(changes));
-            return ExitCode.OK;
-        }
-
-        private static int positive(String option, @Nullable Integer given) {
-            if (given != null && given < 1) {
-                throw OperationFailure.usage(
-                        option + " must be at least 1", "leave it out for the default");
-            }
-            return given == null ? 0 : given;
+            return ChangePrinter.print(
+                    session, ChangeOperations.createStream(session, wanted, dryRun));
         }
     }
 

@@ -1,6 +1,5 @@
-package io.hadron.cli.schema;
+package io.hadron.operations.schema;
 
-import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
@@ -10,20 +9,21 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StartPosition;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.SourceFile;
+import io.hadron.operations.Call;
 import io.hadron.operations.data.Starts;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
  * Refuses a new group whose start offset is probably a time: the group would silently start at the
- * end. The command checks this because no single node knows the ends of all partitions.
+ * end. The client checks this because no single node knows the ends of all partitions.
  */
 final class GroupStarts {
     private static final Pattern LONG_NUMBER = Pattern.compile("[0-9]{8}");
 
     private GroupStarts() {}
 
-    static void check(Session session, ChangeSet changes) {
+    static void check(Call call, ChangeSet changes) {
         // Loading the parser takes time, and few files can have such an offset.
         List<SourceFile> files =
                 changes.files().stream()
@@ -37,25 +37,25 @@ final class GroupStarts {
                 DdlParser.parse(files, new NamespaceName(changes.namespace())).documents()) {
             if (document instanceof DesiredObject.DesiredGroup group
                     && group.spec().start() instanceof StartPosition.AtOffset(long offset)) {
-                check(session, group, StartAt.offset(offset));
+                check(call, group, StartAt.offset(offset));
             }
         }
     }
 
-    private static void check(Session session, DesiredObject.DesiredGroup group, StartAt start) {
-        if (!Starts.mayBeTime(start) || exists(session, "Group", group.name())) {
+    private static void check(Call call, DesiredObject.DesiredGroup group, StartAt start) {
+        if (!Starts.mayBeTime(start) || exists(call, "Group", group.name())) {
             return;
         }
         String field = group.origin().of("spec.start") + ": start";
         QualifiedName stream = group.name().sibling(group.spec().stream());
-        if (exists(session, "Stream", stream)) {
-            Starts.check(session, field, start, stream.toString());
+        if (exists(call, "Stream", stream)) {
+            Starts.check(call, field, start, stream.toString());
         } else {
             Starts.check(field, start, stream.toString(), 0);
         }
     }
 
-    private static boolean exists(Session session, String kind, QualifiedName name) {
-        return !session.admin().get(kind, name.namespace().value(), name.name().value()).isEmpty();
+    private static boolean exists(Call call, String kind, QualifiedName name) {
+        return !call.admin().get(kind, name.namespace().value(), name.name().value()).isEmpty();
     }
 }

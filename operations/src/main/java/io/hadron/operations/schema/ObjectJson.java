@@ -1,0 +1,56 @@
+package io.hadron.operations.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.ObjectDescription;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.operations.Json;
+import io.hadron.operations.RenderedYaml;
+
+/** Schema objects as JSON with stable field names. */
+public final class ObjectJson {
+    private ObjectJson() {}
+
+    public static ObjectNode of(ObjectInfo info) {
+        ObjectNode document = RenderedYaml.read(info.yaml());
+        ObjectNode node =
+                Json.object()
+                        .put("kind", info.ref().kind())
+                        .put("namespace", info.ref().namespace())
+                        .put("name", info.ref().name())
+                        .put("id", info.id())
+                        .put("revision", info.revision())
+                        .put("branch", info.branch())
+                        .put("branchRevision", info.branchRevision());
+        JsonNode labels = document.path("metadata").path("labels");
+        node.set("labels", labels.isObject() ? labels : Json.object());
+        JsonNode spec = document.path("spec");
+        node.set("spec", spec.isObject() ? spec : Json.object());
+        return node;
+    }
+
+    static ObjectNode status(ObjectDescription description) {
+        ObjectNode status = Json.object();
+        ArrayNode partitions = status.putArray("partitions");
+        for (ObjectDescription.PartitionStatus partition : description.partitions()) {
+            partitions
+                    .addObject()
+                    .put("partition", partition.index())
+                    .put("leader", partition.leader())
+                    .put("term", partition.term())
+                    .put("serving", partition.serving())
+                    .put("lowMark", partition.lowMark())
+                    .put("committedEnd", partition.committedEnd())
+                    .put("sizeBytes", partition.sizeBytes());
+            ObjectDescription.Ids ids = partition.ids();
+            if (ids != null) {
+                status.putObject("ids")
+                        .put("entries", ids.entries())
+                        .put("bytes", ids.bytes())
+                        .put("floor", ids.floor());
+            }
+        }
+        return description.partitions().isEmpty() ? Json.object() : status;
+    }
+}

@@ -1,0 +1,73 @@
+package io.hadron.operations.schema;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.ObjectDescription;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Call;
+import io.hadron.operations.Suggestions;
+import io.hadron.operations.group.GroupJson;
+import io.hadron.operations.pipeline.PipelineJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** Finds objects. They have two forms: that of {@link ObjectJson}, and {@link #documents}. */
+public final class ObjectOperations {
+
+    private ObjectOperations() {}
+
+    /** Lists objects; an empty kind or namespace = all. */
+    public static List<ObjectInfo> list(Call call, String kind, String namespace) {
+        return call.admin().get(kind, namespace, "");
+    }
+
+    /** Returns the named objects, and fails if one is missing. */
+    public static List<ObjectInfo> get(Call call, List<ObjectRef> refs) {
+        List<ObjectInfo> found = new ArrayList<>();
+        for (ObjectRef ref : refs) {
+            List<ObjectInfo> one = call.admin().get(ref.kind(), ref.namespace(), ref.name());
+            if (one.isEmpty()) {
+                throw Suggestions.missing(call, ref);
+            }
+            found.addAll(one);
+        }
+        return found;
+    }
+
+    /** Returns the objects as YAML that can be applied. */
+    public static String documents(List<ObjectInfo> objects) {
+        StringJoiner text = new StringJoiner("---\n");
+        for (ObjectInfo object : objects) {
+            text.add(object.yaml().stripTrailing() + "\n");
+        }
+        return text.toString();
+    }
+
+    /** Returns an object with its state. */
+    public static ObjectNode describe(Call call, ObjectRef ref) {
+        try {
+            return described(call, ref);
+        } catch (HadronException.NotFound e) {
+            throw Suggestions.missing(call, ref);
+        }
+    }
+
+    private static ObjectNode described(Call call, ObjectRef ref) {
+        ObjectDescription description = call.admin().describe(ref);
+        ObjectNode node = ObjectJson.of(description.object());
+        if (ref.kind().equals("Group")) {
+            node.set(
+                    "status", GroupJson.of(call.admin().group(ref.namespace() + "/" + ref.name())));
+        } else if (ref.kind().equals("Pipeline")) {
+            node.set(
+                    "status",
+                    PipelineJson.of(
+                            call.admin().pipelines().describe(ref.namespace() + "/" + ref.name())));
+        } else {
+            node.set("status", ObjectJson.status(description));
+        }
+        return node;
+    }
+}

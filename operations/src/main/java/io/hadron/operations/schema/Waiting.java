@@ -1,0 +1,153 @@
+package io.hadron.operations.schema;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.OperationFailure;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Polls until an object or the cluster has reached a state, for at most the call's timeout. */
+public final class Waiting {
+    private static final long PAUSE_MS = 100;
+
+    private final Call call;
+    private final WantedState wanted;
+
+    public Waiting(Call call, WantedState wanted) {
+        this.call = call;
+        this.wanted = wanted;
+    }
+
+    /**
+     * Waits, also while no node answers.
+     *
+     * @param object {@code cluster}, or {@code KIND/NAMESPACE/NAME}
+     * @param progress receives the reason of the wait after each poll
+     */
+    public ObjectNode await(ObjectNames names, String object, Consumer<String> progress)
+            throws InterruptedException {
+        boolean cluster = object.equalsIgnoreCase("cluster");
+        if (cluster && wanted == WantedState.DELETED) {
+            throw OperationFailure.usage("a cluster cannot be deleted", "hadron wait cluster");
+        }
+        if (!cluster && wanted == WantedState.WHOLE) {
+            throw OperationFailure.usage(
+                    "only a cluster can be whole", "hadron wait cluster --for whole");
+        }
+        ObjectRef ref = cluster ? null : names.parse(object);
+        String what = ref == null ? "cluster" : ref.toString();
+        long start = System.nanoTime();
+        Duration timeout = call.timeout();
+        String last = "no node has answered yet";
+        while (true) {
+            try {
+                String missing = ref == null ? missing(call.admin().status()) : missing(ref);
+                if (missing.isEmpty()) {
+                    return done(what, Duration.ofNanos(System.nanoTime() - start));
+                }
+                last = missing;
+            } catch (OperationFailure | HadronException e) {
+                last = patience(e);
+            }
+            progress.accept("Waiting for " + what + ": " + last);
+            if (System.nanoTime() - start > timeout.toNanos()) {
+                throw new OperationFailure(
+                        FailureKind.UNAVAILABLE,
+                        object
+                                + " is not "
+                                + word()
+                                + " after "
+                                + timeout.toSeconds()
+                                + " s: "
+                                + last,
+                        "wait longer with --timeout; hadron cluster status shows the nodes");
+            }
+            Thread.sleep(PAUSE_MS);
+        }
+    }
+
+    /** Returns the message of a temporary failure. Throws the failure if waiting cannot help. */
+    private static String patience(RuntimeException failure) {
+        boolean heals =
+                switch (failure) {
+                    case OperationFailure known -> known.kind() == FailureKind.UNAVAILABLE;
+                    case HadronException remote -> remote.retryable();
+                    default -> false;
+                };
+        if (!heals) {
+            throw failure;
+        }
+        return String.valueOf(failure.getMessage());
+    }
+
+    private String word() {
+        return wanted.name().toLowerCase(Locale.ROOT);
+    }
+
+    private String missing(ClusterStatus status) {
+        if (!status.ready()) {
+            return "it is not ready yet";
+        }
+        int lacking = status.groups().underReplicated();
+        return wanted == WantedState.WHOLE && lacking > 0
+                ? lacking + " control groups lack a replica"
+                : "";
+    }
+
+    /** Returns what is still missing; empty = the state is reached. */
+    private String missing(ObjectRef ref) {
+        boolean exists = !call.admin().get(ref.kind(), ref.namespace(), ref.name()).isEmpty();
+        if (wanted == WantedState.DELETED) {
+            return exists ? "it exists" : "";
+        }
+        if (!exists) {
+            return "it does not exist";
+        }
+        return switch (ref.kind()) {
+            case "Stream" -> missingPartitions(ref);
+            case "Group" -> missingControllers(ref.namespace() + "/" + ref.name());
+            case "Pipeline" ->
+                    call
+                            .admin()
+                            .pipelines()
+                            .describe(ref.namespace() + "/" + ref.name())
+                            .unanswered()
+                            .values()
+                            .stream()
+                            .findFirst()
+                            .orElse("");
+            default -> "";
+        };
+    }
+
+    private String missingPartitions(ObjectRef stream) {
+        long without =
+                call.admin().describe(stream).partitions().stream()
+                        .filter(p -> !p.serving())
+                        .count();
+        return without == 0 ? "" : without + " partitions have no leader or no majority";
+    }
+
+    private String missingControllers(String group) {
+        GroupInfo info = call.admin().group(group);
+        String stream = info.stream().substring(info.stream().indexOf('/') + 1);
+        return info.isComplete()
+                ? missingPartitions(new ObjectRef("Stream", info.namespace(), stream))
+                : "not all partitions serve it yet";
+    }
+
+    private ObjectNode done(String what, Duration took) {
+        return Json.object()
+                .put("object", what)
+                .put("state", word())
+                .put("seconds", took.toMillis() / 1000.0);
+    }
+}
