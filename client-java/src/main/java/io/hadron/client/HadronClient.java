@@ -1,6 +1,7 @@
 package io.hadron.client;
 
 import io.hadron.client.admin.Admin;
+import io.hadron.client.internal.ClientRuntime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -42,7 +43,7 @@ public interface HadronClient extends AutoCloseable {
      * @throws HadronException.Unavailable if no node answers within the connect timeout
      */
     static HadronClient connect(ClientOptions options) {
-        return RuntimeLoader.connect(options);
+        return ClientRuntime.connect(options);
     }
 
     /**

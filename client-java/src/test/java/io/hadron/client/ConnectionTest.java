@@ -14,7 +14,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -192,20 +191,6 @@ class ConnectionTest {
                 client.publisher("s").publish(Event.record("k", "v"));
             }
             assertThat(broker.connections.get()).isEqualTo(3);
-        }
-    }
-
-    @Test
-    void connectsUnderAContextClassLoaderThatLacksTheClient() throws Exception {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        try (FakeBroker node = new FakeBroker().stream("shop/one", 1)) {
-            thread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
-            try (HadronClient connected = HadronClient.connect(node.url())) {
-                assertThat(connected.admin().metadata(List.of("shop/one"))).hasSize(1);
-            }
-        } finally {
-            thread.setContextClassLoader(before);
         }
     }
 }

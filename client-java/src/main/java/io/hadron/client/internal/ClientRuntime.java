@@ -81,7 +81,6 @@ public final class ClientRuntime implements HadronClient {
         this.transactions = lanes.stream().map(lane -> new Transactions(lane, topics)).toList();
     }
 
-    /** Called by name from {@link HadronClient#connect(ClientOptions)}. */
     public static HadronClient connect(ClientOptions options) {
         Transport transport = Transport.best();
         EventLoopGroup loops = transport.eventLoops(options.eventLoops());

@@ -244,6 +244,10 @@ final class Walls {
         return slices().assignedFrom(new ModulePackages("io.hadron." + module))
                 .should()
                 .beFreeOfCycles()
+                // The released HadronClient.connect must name its implementation. Tools that shrink
+                // jars would drop a class that is loaded by reflection.
+                .ignoreDependency(
+                        "io.hadron.client.HadronClient", "io.hadron.client.internal.ClientRuntime")
                 .because("a package that needs its users cannot be read or tested without them")
                 .allowEmptyShould(true);
     }
