@@ -3,8 +3,8 @@ package io.hadron.proto.frame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods of requests. The numbers are part of the protocol and must not change. Each comment
- * names the header messages of request and response.
+ * The methods of requests. The numbers are part of the protocol and must not change; a frame has
+ * room for 1 to 65,535. Each comment names the header messages of request and response.
  */
 public enum Method {
     /** MetadataRequest, MetadataResponse. */
@@ -122,9 +122,14 @@ public enum Method {
     /** TopicReplyRequest, followed by the reply; TopicDone. */
     TOPIC_REPLY(63);
 
-    private static final Method[] BY_NUMBER = new Method[64];
+    private static final Method[] BY_NUMBER;
 
     static {
+        int highest = 0;
+        for (Method method : values()) {
+            highest = Math.max(highest, method.number);
+        }
+        BY_NUMBER = new Method[highest + 1];
         for (Method method : values()) {
             BY_NUMBER[method.number] = method;
         }
