@@ -1,58 +1,30 @@
 package io.hadron.simulation.broker;
 
 import io.hadron.control.consumer.ConsumerController;
-import io.hadron.control.courier.BatchCourier;
-import io.hadron.control.courier.BatchReception;
-import io.hadron.control.courier.Couriers;
-import io.hadron.control.log.ArrivalRoom;
-import io.hadron.control.log.LogHost;
-import io.hadron.control.log.LogReader;
-import io.hadron.control.log.LogSizes;
-import io.hadron.control.log.LogTap;
-import io.hadron.control.log.MalformedMessageException;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.node.GroupDefinitions;
-import io.hadron.control.node.NodeGroups;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
-import io.hadron.control.node.TransactionRoutes;
-import io.hadron.control.session.Payload;
-import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.control.transaction.TransactionDesk;
-import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.partition.PartitionLimits;
-import io.hadron.core.replication.PeerMessage;
-import io.hadron.core.replication.PushWindow;
 import io.hadron.history.History;
-import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.simulation.controller.ControllerPort;
 import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.DiskSabotage;
-import io.hadron.simulation.sabotage.LetterSabotage;
-import io.hadron.simulation.sabotage.NewsSabotage;
-import io.hadron.simulation.sabotage.PeerSabotage;
 import io.hadron.simulation.sabotage.PipelineSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
-import io.hadron.simulation.sabotage.TermSabotage;
-import io.hadron.simulation.sabotage.TransactionSabotage;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Life;
 import io.hadron.simulation.world.Links;
 import io.hadron.simulation.world.Network;
 import io.hadron.storage.memory.MemoryDisk;
-import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -84,48 +56,25 @@ public final class Broker {
      */
     public record Identity(NodeId node, long session, long incarnation, boolean onlyUnsynced) {}
 
-    private static final int REGISTER_EVERY_MS = 200;
-    private static final int COURIER_TICK_MS = 1_000;
-
     /** Small, so that many reads must go to disk. */
     private static final int TAIL_BYTES = 4_000;
-
-    private static final int MAX_BATCH = 4_000;
-    private static final long ROOM = 1 << 20;
-
-    /** Small, so that send windows fill up and states are sent in several parts. */
-    private static final LogSizes SIZES =
-            new LogSizes(new PushWindow(1_000, 4), 400, 300, 1_500, 64L << 20);
-
-    /** The broker remembers producers for longer than a producer retries. */
-    private static final PartitionLimits LIMITS =
-            new PartitionLimits(MAX_BATCH, 1_500, 4, 1_900, 1_900);
-
-    /** For runs with pauses: a retry may wait in the queue of a paused process. */
-    private static final PartitionLimits PATIENT =
-            new PartitionLimits(MAX_BATCH, 1_500, 16, 10_000, 10_000);
 
     private final Wiring around;
     private final Identity identity;
     private final Life life;
-    private final Dice dice;
     private final SimStore store;
     private final SimShard shard;
     private final SimBuffers buffers = new SimBuffers();
     private final Peers peers;
     private final Partitions partitions = new Partitions();
-    private final Couriers couriers;
-    private final TransactionRoutes routes;
+    private final PeerInbox inbox;
     private final DeliveryTimes deliveries;
     private final ReplicaDirector director;
-    private final TermSabotage terms;
-    private final PeerSabotage messages;
+    private final LocalMetadata metadata;
     private final PipelineSabotage pipelines;
     private final StreamDoor door;
     private final Map<ObjectId, Integer> links = new HashMap<>();
     private final Set<Long> ending = new HashSet<>();
-    private int heard;
-    private MetadataView metadata;
 
     /**
      * @param known number of controller decisions that the previous process had stored
@@ -135,9 +84,7 @@ public final class Broker {
         this.around = around;
         this.identity = identity;
         this.life = life;
-        this.dice = dice;
-        this.heard = known;
-        this.metadata = controller().state(known);
+        this.metadata = new LocalMetadata(this, identity, known, dice);
         PlantedBug bug = around.bug;
         this.store =
                 new SimStore(
@@ -148,18 +95,9 @@ public final class Broker {
                         new DiskSabotage(bug, controller().ids(), life, dice.split()));
         this.shard = new SimShard(store, TAIL_BYTES, life, dice.split());
         this.peers = new Peers(this);
-        this.couriers =
-                new Couriers(
-                        new BatchCourier(peers, dice.between(1, 1 << 30), shard::nanoTime),
-                        new BatchReception(peers, partitions::partition, buffers, MAX_BATCH));
-        this.routes =
-                new TransactionRoutes(
-                        identity.node, () -> metadata, partitions, couriers.outgoing(), peers);
+        this.inbox = new PeerInbox(this, dice);
         this.deliveries = new DeliveryTimes(life);
-        this.terms = new TermSabotage(bug, identity.node);
-        this.messages = new PeerSabotage(bug, store, this::isNamedLeader);
-        var definitions =
-                new GroupDefinitions(node(), () -> metadata, partitions, couriers.outgoing());
+        var definitions = new GroupDefinitions(node(), metadata::view, partitions, inbox.courier());
         PipelineSetup pipeline = controller().pipeline();
         this.pipelines =
                 new PipelineSabotage(
@@ -170,167 +108,11 @@ public final class Broker {
                                 partitions,
                                 disk::written,
                                 definitions::publish));
-        this.director = direct(bug, definitions);
+        this.director = Drivers.direct(this, definitions, dice);
         this.door = new StreamDoor(this);
-        director.expect(identity.session);
-        director.onOpened(terms.heard(metadata));
-        register();
-        life.after(COURIER_TICK_MS, this::tickCourier);
+        metadata.start();
+        inbox.keepTicking();
         new Housekeeping(this, dice.split());
-    }
-
-    private ReplicaDirector direct(PlantedBug bug, GroupDefinitions definitions) {
-        Commands commands = new Commands(node(), life, around.wires.port, around.audit, bug);
-        PipelineSetup pipeline = controller().pipeline();
-        LogTap sabotage = new NewsSabotage(bug, controller().ids(), life);
-        LogTap tap =
-                (log, owner) ->
-                        new AuditedLog(
-                                log,
-                                sabotage.between(log, owner),
-                                node(),
-                                around.audit,
-                                life,
-                                new PipelinePaths(
-                                        pipeline != null && pipeline.consumers() == log.group(),
-                                        history()));
-        int level =
-                bug == PlantedBug.ATTEMPT_AT_HAND_OUT ? FeatureLevel.FIRST : FeatureLevel.NEWEST;
-        InstantSource clock = () -> Instant.ofEpochMilli(life.clockMs());
-
-        boolean pauses = life.faults().mixture().deaths().pauses() > 0;
-        return NodeGroups.direct(
-                new NodeGroups.Controller(() -> metadata, commands, life::after),
-                new NodeGroups.Logs(
-                        new LogHost(
-                                node(),
-                                () -> level,
-                                clock,
-                                () -> dice.between(1, Integer.MAX_VALUE - 1),
-                                SIZES,
-                                tap),
-                        new LogReader(
-                                store,
-                                buffers,
-                                read -> life.after(dice.between(0, 2), read),
-                                deliveries),
-                        peers,
-                        shard::execute,
-                        new ArrivalRoom(ROOM)),
-                new NodeGroups.Clients(
-                        pauses ? PATIENT : LIMITS,
-                        buffers,
-                        deliveries,
-                        StreamClock.of(clock),
-                        ROOM,
-                        new TransactionSabotage(routes, bug, life)),
-                partitions,
-                new LetterSabotage(definitions, partitions, bug, life),
-                List.of(shard));
-    }
-
-    /**
-     * Registers this process with the controller. Until then the node answers no requests for its
-     * groups.
-     */
-    private void register() {
-        if (!director.isRegistered()) {
-            around.wires.port.submit(
-                    node(),
-                    () ->
-                            controller()
-                                    .started(
-                                            identity.node,
-                                            identity.session,
-                                            identity.incarnation,
-                                            identity.onlyUnsynced));
-            life.after(REGISTER_EVERY_MS, this::register);
-        }
-    }
-
-    private void tickCourier() {
-        couriers.outgoing().tick();
-        life.after(COURIER_TICK_MS, this::tickCourier);
-    }
-
-    /** Receives the controller's decisions up to this one, in order. */
-    public void learned(int index) {
-        if (index > heard + 1 && dice.chance(0.1)) {
-            heard = index;
-            metadata = controller().state(index);
-            director.onReplaced(terms.heard(metadata));
-        }
-        while (heard < index) {
-            heard++;
-            metadata = controller().state(heard);
-            noticeTerms();
-            director.onEvents(terms.heard(metadata), terms.heard(controller().events(heard)));
-        }
-    }
-
-    private void noticeTerms() {
-        for (ReplicaLog log : partitions.logs()) {
-            ControlGroup group = group(log.group());
-            if (group != null && group.term() > log.term()) {
-                messages.newTerm(log);
-            }
-        }
-    }
-
-    private @Nullable ControlGroup group(long id) {
-        return metadata.controlGroup(new io.hadron.core.model.ControlGroupId(id));
-    }
-
-    private boolean isNamedLeader(long group) {
-        ControlGroup known = group(group);
-        return known != null && known.leader().equals(node());
-    }
-
-    // ------------------------------------------------------------------ other nodes
-
-    void received(NodeId from, long group, PeerMessage message, byte @Nullable [] bytes) {
-        ReplicaLog log = partitions.log(group);
-        PeerMessage heardMessage =
-                log == null ? message : messages.received(from, message, log, this::answer);
-        Payload payload = bytes == null ? null : buffers.own(ByteBuffer.wrap(bytes.clone()));
-        try {
-            director.received(from, group, heardMessage, payload);
-        } catch (MalformedMessageException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private void answer(NodeId to, PeerMessage message) {
-        // The group of the message is unknown here, so every group in that term answers. That is
-        // enough for the planted bug.
-        partitions.logs().stream()
-                .filter(log -> log.term() == message.term())
-                .forEach(log -> peers.send(to, log.group(), message, List.of()));
-        peers.flush();
-    }
-
-    void received(NodeId from, NodeMessage message) {
-        if (message.hasBatchPart()) {
-            couriers.received(from, message.getBatchPart());
-        } else if (message.hasBatchAnswer()) {
-            couriers.received(from, message.getBatchAnswer());
-        } else if (message.hasTransaction()) {
-            routes.received(message.getTransaction());
-        }
-    }
-
-    void confirmed(NodeId from, long group, long copy, int parts) {
-        ReplicaLog log = partitions.log(group);
-        if (log != null) {
-            shard.execute(() -> log.confirmed(from, copy, parts));
-        }
-    }
-
-    void peerChanged(NodeId peer, boolean up) {
-        if (!up) {
-            couriers.down(peer);
-        }
-        director.peerChanged(peer, up);
     }
 
     // ------------------------------------------------------------------ views
@@ -381,13 +163,8 @@ public final class Broker {
 
     /** The leader of a control group, as this process knows it. */
     public @Nullable NodeId leader(long group) {
-        ControlGroup known = group(group);
+        ControlGroup known = metadata.group(group);
         return known == null ? null : known.leader();
-    }
-
-    /** Number of controller decisions that this process has received. */
-    public int heard() {
-        return heard;
     }
 
     public Peers peers() {
@@ -406,7 +183,23 @@ public final class Broker {
         return life;
     }
 
-    private SimController controller() {
+    public LocalMetadata metadata() {
+        return metadata;
+    }
+
+    PeerInbox inbox() {
+        return inbox;
+    }
+
+    ReplicaDirector director() {
+        return director;
+    }
+
+    ControllerPort port() {
+        return around.wires.port;
+    }
+
+    SimController controller() {
         return around.wires.port.controller();
     }
 

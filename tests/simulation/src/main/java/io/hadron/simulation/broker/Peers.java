@@ -91,7 +91,9 @@ public final class Peers implements PeerPort, CourierPort {
             queued.add(
                     new Queued(
                             to,
-                            receiver -> receiver.received(broker.node(), group, message, bytes)));
+                            receiver ->
+                                    receiver.inbox()
+                                            .received(broker.node(), group, message, bytes)));
         }
     }
 
@@ -111,12 +113,12 @@ public final class Peers implements PeerPort, CourierPort {
 
     @Override
     public void confirm(NodeId to, long group, long copy, int parts) {
-        deliver(to, receiver -> receiver.confirmed(broker.node(), group, copy, parts));
+        deliver(to, receiver -> receiver.inbox().confirmed(broker.node(), group, copy, parts));
     }
 
     @Override
     public void send(NodeId to, NodeMessage message) {
-        deliver(to, receiver -> receiver.received(broker.node(), message));
+        deliver(to, receiver -> receiver.inbox().received(broker.node(), message));
     }
 
     @Override
@@ -135,7 +137,7 @@ public final class Peers implements PeerPort, CourierPort {
         }
         up.put(from, new Peer(session, broker.life().now()));
         if (peer == null) {
-            broker.peerChanged(from, true);
+            broker.inbox().peerChanged(from, true);
         }
     }
 
@@ -150,7 +152,7 @@ public final class Peers implements PeerPort, CourierPort {
     private void lost(NodeId node, Link link) {
         Peer peer = up.remove(node);
         lost.put(node, new Sight(peer == null ? 0 : peer.session, link));
-        broker.peerChanged(node, false);
+        broker.inbox().peerChanged(node, false);
     }
 
     @Override

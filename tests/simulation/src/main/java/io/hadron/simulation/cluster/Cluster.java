@@ -107,7 +107,7 @@ public final class Cluster implements Directory {
 
     private void died(SimNode node, Crash crash) {
         long session = node.session;
-        node.heard = node.process == null ? node.heard : node.process.heard();
+        node.heard = node.process == null ? node.heard : node.process.metadata().heard();
         node.toldIndex = node.heard;
         node.process = null;
         Trace.print(scheduler.now(), node.id, () -> "dies: " + crash.getMessage());
@@ -216,7 +216,7 @@ public final class Cluster implements Directory {
         for (SimNode node : nodes.values()) {
             Broker process = node.process;
             boolean due = node.toldIndex < latest || scheduler.now() - node.toldMs > TELL_AGAIN_MS;
-            if (process != null && process.heard() < latest && due) {
+            if (process != null && process.metadata().heard() < latest && due) {
                 node.toldIndex = latest;
                 node.toldMs = scheduler.now();
                 // Now and then a node receives only an earlier state.
@@ -227,7 +227,11 @@ public final class Cluster implements Directory {
                                 links.send(
                                         Links.CONTROLLER,
                                         node.id,
-                                        () -> process.life().run(() -> process.learned(index))));
+                                        () ->
+                                                process.life()
+                                                        .run(() ->
+                                                                process.metadata()
+                                                                        .learned(index))));
             }
         }
         scheduler.after(faults.isHealed() ? 10 : dice.between(1, SPREAD_MS), this::spread);

@@ -1,0 +1,96 @@
+package io.hadron.simulation.broker;
+
+import io.hadron.control.log.ArrivalRoom;
+import io.hadron.control.log.LogHost;
+import io.hadron.control.log.LogReader;
+import io.hadron.control.log.LogSizes;
+import io.hadron.control.log.LogTap;
+import io.hadron.control.node.GroupDefinitions;
+import io.hadron.control.node.NodeGroups;
+import io.hadron.control.node.ReplicaDirector;
+import io.hadron.control.stream.StreamClock;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.partition.PartitionLimits;
+import io.hadron.core.replication.PushWindow;
+import io.hadron.simulation.controller.PipelineSetup;
+import io.hadron.simulation.sabotage.LetterSabotage;
+import io.hadron.simulation.sabotage.NewsSabotage;
+import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.sabotage.TransactionSabotage;
+import io.hadron.simulation.world.Dice;
+import io.hadron.simulation.world.Life;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Assembles the server's drivers for one process, with small limits and the planted bugs. */
+final class Drivers {
+    static final int MAX_BATCH = 4_000;
+    private static final long ROOM = 1 << 20;
+
+    /** Small, so that send windows fill up and states are sent in several parts. */
+    private static final LogSizes SIZES =
+            new LogSizes(new PushWindow(1_000, 4), 400, 300, 1_500, 64L << 20);
+
+    /** The broker remembers producers for longer than a producer retries. */
+    private static final PartitionLimits LIMITS =
+            new PartitionLimits(MAX_BATCH, 1_500, 4, 1_900, 1_900);
+
+    /** For runs with pauses: a retry may wait in the queue of a paused process. */
+    private static final PartitionLimits PATIENT =
+            new PartitionLimits(MAX_BATCH, 1_500, 16, 10_000, 10_000);
+
+    private Drivers() {}
+
+    static ReplicaDirector direct(Broker broker, GroupDefinitions definitions, Dice dice) {
+        PlantedBug bug = broker.bug();
+        Life life = broker.life();
+        Commands commands = new Commands(broker.node(), life, broker.port(), broker.audit(), bug);
+        PipelineSetup pipeline = broker.controller().pipeline();
+        LogTap sabotage = new NewsSabotage(bug, broker.controller().ids(), life);
+        LogTap tap =
+                (log, owner) ->
+                        new AuditedLog(
+                                log,
+                                sabotage.between(log, owner),
+                                broker.node(),
+                                broker.audit(),
+                                life,
+                                new PipelinePaths(
+                                        pipeline != null && pipeline.consumers() == log.group(),
+                                        broker.history()));
+        int level =
+                bug == PlantedBug.ATTEMPT_AT_HAND_OUT ? FeatureLevel.FIRST : FeatureLevel.NEWEST;
+        InstantSource clock = () -> Instant.ofEpochMilli(life.clockMs());
+
+        boolean pauses = life.faults().mixture().deaths().pauses() > 0;
+        return NodeGroups.direct(
+                new NodeGroups.Controller(broker.metadata()::view, commands, life::after),
+                new NodeGroups.Logs(
+                        new LogHost(
+                                broker.node(),
+                                () -> level,
+                                clock,
+                                () -> dice.between(1, Integer.MAX_VALUE - 1),
+                                SIZES,
+                                tap),
+                        new LogReader(
+                                broker.store(),
+                                broker.buffers(),
+                                read -> life.after(dice.between(0, 2), read),
+                                broker.deliveries()),
+                        broker.peers(),
+                        broker.shard()::execute,
+                        new ArrivalRoom(ROOM)),
+                new NodeGroups.Clients(
+                        pauses ? PATIENT : LIMITS,
+                        broker.buffers(),
+                        broker.deliveries(),
+                        StreamClock.of(clock),
+                        ROOM,
+                        new TransactionSabotage(broker.inbox().routes(), bug, life)),
+                broker.partitions(),
+                new LetterSabotage(definitions, broker.partitions(), bug, life),
+                List.of(broker.shard()));
+    }
+}
