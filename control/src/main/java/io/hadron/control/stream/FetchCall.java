@@ -51,21 +51,21 @@ public final class FetchCall implements PartitionReader {
                                             MAX_WAIT_MS,
                                             Integer.toUnsignedLong(request.getMaxWaitMs())),
                                     this::timeUp);
-            partition.awaitData(this);
+            partition.watchers().awaitData(this);
         } else {
             read();
         }
     }
 
     private void timeUp() {
-        partition.stopWaiting(this);
+        partition.watchers().stopWaiting(this);
         respond(List.of());
     }
 
     @Override
     public void dataArrived() {
         if (isAtEnd()) {
-            partition.awaitData(this);
+            partition.watchers().awaitData(this);
             return;
         }
         if (timer != null) {

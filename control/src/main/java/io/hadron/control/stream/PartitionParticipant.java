@@ -76,7 +76,7 @@ final class PartitionParticipant {
             return;
         }
         if (partition.intents().decidedEnd(passableEnd) < end) {
-            partition.wake();
+            partition.watchers().wake();
         }
         passableEnd = end;
         if (partition.intents().undecidedFrom(end) != null) {

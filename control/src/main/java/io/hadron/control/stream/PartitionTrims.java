@@ -3,9 +3,11 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.model.Retention;
+import io.hadron.core.partition.Intent;
 import io.hadron.storage.RetentionPolicy;
 import io.hadron.storage.Store;
 import io.hadron.storage.StoreClosedException;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
@@ -59,7 +61,7 @@ final class PartitionTrims {
     void before(long offset, Consumer<Long> then) {
         ReplicaLog log = partition.log();
         if (offset >= log.committedEnd()) {
-            partition.trimAsLeader(log.committedEnd());
+            trimAsLeader(log.committedEnd());
             then.accept(log.lowMark());
         } else if (offset <= log.lowMark()) {
             then.accept(log.lowMark());
@@ -73,7 +75,7 @@ final class PartitionTrims {
                                         && !found.batches().isEmpty()) {
                                     long mark = found.batches().getFirst().baseOffset();
                                     found.batches().forEach(batch -> batch.payload().release());
-                                    partition.trimAsLeader(mark);
+                                    trimAsLeader(mark);
                                 }
                                 then.accept(log.lowMark());
                             });
@@ -81,10 +83,29 @@ final class PartitionTrims {
     }
 
     private void retain(long from) {
-        partition.trimAsLeader(from);
+        trimAsLeader(from);
         PartitionParticipant participant = partition.participantOrNull();
         if (participant != null) {
             participant.obstructed(from);
+        }
+    }
+
+    /** Raises the low mark if this replica leads. The offset must be the start of a batch. */
+    private void trimAsLeader(long newLowMark) {
+        if (partition.isServing()) {
+            SortedMap<Long, Intent> open = partition.intents().open();
+            trimTo(open.isEmpty() ? newLowMark : Math.min(newLowMark, open.firstKey()));
+            partition.watchers().wake();
+        }
+    }
+
+    void trimTo(long newLowMark) {
+        ReplicaLog log = partition.log();
+        PartitionTables tables = partition.tables();
+        if (newLowMark > log.lowMark()) {
+            tables.checkpoint(); // batches below the low mark cannot be replayed
+            log.trim(Math.min(Math.min(newLowMark, tables.neededFrom()), log.committedEnd()));
+            partition.intents().trimmed(log.lowMark());
         }
     }
 }

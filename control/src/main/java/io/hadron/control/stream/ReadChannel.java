@@ -82,7 +82,7 @@ public final class ReadChannel implements PartitionReader {
     /** Stops pushing, because the client closed the channel or disconnected. */
     public void close() {
         closed = true;
-        partition.stopWaiting(this);
+        partition.watchers().stopWaiting(this);
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class ReadChannel implements PartitionReader {
                 failed(partition.notServing());
             } else if (next >= partition.log().committedEnd()) {
                 waitingForData = true;
-                partition.awaitData(this);
+                partition.watchers().awaitData(this);
             } else if (feed.pendingBytes() > MAX_PENDING_BYTES) {
                 waitingForSocket = true;
                 feed.onWritable(() -> partition.shard().execute(this::socketReady));
@@ -125,7 +125,7 @@ public final class ReadChannel implements PartitionReader {
             next = intent.to();
         } else {
             waitingForData = true;
-            partition.awaitData(this);
+            partition.watchers().awaitData(this);
             queueNotice();
         }
     }

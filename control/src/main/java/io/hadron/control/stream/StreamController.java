@@ -4,24 +4,16 @@ import io.hadron.control.log.LogListener;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
-import io.hadron.control.session.Failures;
-import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.model.StreamSpec;
-import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.replication.StopReason;
-import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.peer.TransactionMessage;
-import io.hadron.storage.StoreClosedException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +30,8 @@ public final class StreamController implements LogListener {
     private final Shard shard;
     private final PartitionMachine machine;
     private long onAll;
-    private long servesSinceMs;
-    private long endWhenServing;
-    private final List<PartitionReader> waiting = new ArrayList<>();
+    private final ServingState serving;
+    private final CommitWatchers watchers = new CommitWatchers(this);
     private final ReplicaLog log;
     private final PartitionHeap heap;
     private final PartitionTables tables;
@@ -52,11 +43,6 @@ public final class StreamController implements LogListener {
     private volatile @Nullable PartitionParticipant participant;
 
     private volatile StreamSpec spec;
-    private @Nullable PartitionListener listener;
-    private boolean wakeQueued;
-    private volatile boolean serving;
-    private volatile @Nullable StopReason gaveUp;
-    private boolean closed;
 
     /** Opens the partition from disk. It serves once its term is established. */
     public StreamController(
@@ -69,12 +55,13 @@ public final class StreamController implements LogListener {
         this.services = services;
         this.shard = shard;
         this.spec = spec;
+        this.serving = new ServingState(place, group, services);
         this.machine = new PartitionMachine(services.limits());
         this.admission = new Admission(this, machine, services.clock());
         this.trims = new PartitionTrims(this, services);
         this.awaitingTerm =
                 new BatchesAwaitingTerm(
-                        services.awaitingTermBudget(), shard, this::isComing, admission::admit);
+                        services.awaitingTermBudget(), shard, serving::isComing, admission::admit);
         StoredState state = StoredState.atOpening(shard.store(), group);
         long applied = ProducerState.appliedIfReadable(state);
         this.log = new ReplicaLog(group, true, applied, state, shard, services.logs(), this);
@@ -93,11 +80,8 @@ public final class StreamController implements LogListener {
     }
 
     /** Sets the listener that follows this partition's progress; null removes it. */
-    public void attach(@Nullable PartitionListener rider) {
-        listener = rider;
-        if (rider != null && serving) {
-            rider.advanced(log.committedEnd(), log.lowMark());
-        }
+    public void attach(@Nullable PartitionListener listener) {
+        watchers.attach(listener);
     }
 
     // ------------------------------------------------------------------ produce
@@ -105,21 +89,12 @@ public final class StreamController implements LogListener {
     /** Takes over the call and answers it exactly once. */
     public void produce(ProduceCall call) {
         shard.checkThread();
-        if (serving) {
+        if (isServing()) {
             awaitingTerm.drain();
             admission.admit(call);
-        } else if (!isComing() || !awaitingTerm.add(call)) {
+        } else if (!serving.isComing() || !awaitingTerm.add(call)) {
             admission.admit(call);
         }
-    }
-
-    /** Whether this node is the designated leader and should serve soon. */
-    private boolean isComing() {
-        LeaderHints.Leader leader = services.leaders().leaderOf(log.group());
-        return leader != null
-                && leader.node().equals(services.logs().self().toString())
-                && gaveUp == null
-                && !closed;
     }
 
     /**
@@ -127,21 +102,7 @@ public final class StreamController implements LogListener {
      * node. The request was not carried out. Thread-safe.
      */
     public Failure notServing() {
-        LeaderHints.Leader leader = services.leaders().leaderOf(log.group());
-        if (leader == null || !leader.node().equals(services.logs().self().toString())) {
-            return services.leaders()
-                    .notLeader(log.group(), place + ": this node does not lead it");
-        }
-        StopReason gone = gaveUp;
-        return Failures.of(
-                ErrorCode.UNAVAILABLE,
-                gone == null
-                        ? place + ": its leader is not ready to serve"
-                        : place
-                                + ": its leader has stopped ("
-                                + gone
-                                + "); see the log of node "
-                                + leader.node());
+        return serving.refusal();
     }
 
     /** Reports that the disk became full, or has enough space again. */
@@ -156,7 +117,7 @@ public final class StreamController implements LogListener {
      */
     public void received(TransactionMessage message) {
         shard.checkThread();
-        if (serving) {
+        if (isServing()) {
             participant().received(message);
         }
     }
@@ -175,11 +136,8 @@ public final class StreamController implements LogListener {
     }
 
     void decided(Intent intent) {
-        if (serving) {
-            if (listener != null) {
-                listener.decided(intent);
-            }
-            wake();
+        if (isServing()) {
+            watchers.decided(intent);
         }
     }
 
@@ -210,9 +168,7 @@ public final class StreamController implements LogListener {
      * leader found.
      */
     public long endSince(long timeMs) {
-        return timeMs < servesSinceMs + services.clock().wallAheadMs()
-                ? Math.min(endWhenServing, log.committedEnd())
-                : log.committedEnd();
+        return serving.endSince(timeMs, log.committedEnd());
     }
 
     public TransactionPost post() {
@@ -224,15 +180,13 @@ public final class StreamController implements LogListener {
     @Override
     public void startServing(long term) {
         onAll = 0;
-        servesSinceMs = services.clock().millis();
-        endWhenServing = log.committedEnd();
         machine.startServing(log.endOffset(), services.clock().millis());
-        serving = true;
+        serving.start(log.committedEnd());
         shard.atTurnEnd(awaitingTerm::drain);
         if (!intents().transactions().isEmpty()) {
             participant().watch();
         }
-        wake();
+        watchers.wake();
     }
 
     @Override
@@ -244,9 +198,9 @@ public final class StreamController implements LogListener {
     public void committed(long end) {
         tables.committed(end);
         heap.count();
-        if (serving) {
+        if (isServing()) {
             admission.committed(end);
-            wake();
+            watchers.wake();
         }
     }
 
@@ -270,7 +224,7 @@ public final class StreamController implements LogListener {
 
     @Override
     public void leaderTrimmed(long lowMark) {
-        trimTo(lowMark);
+        trims.trimTo(lowMark);
     }
 
     @Override
@@ -283,42 +237,22 @@ public final class StreamController implements LogListener {
 
     @Override
     public void stopServing(long term, StopReason reason) {
-        serving = false;
-        gaveUp = reason.needsOperator() ? reason : gaveUp;
+        serving.stop(reason);
         machine.stopServing();
         PartitionParticipant ended = participant;
         if (ended != null) {
             ended.stop();
             participant = null;
         }
-        if (listener != null) {
-            listener.stopped();
-        }
+        watchers.stopListener();
         awaitingTerm.drain();
         admission.endTerm();
-        Failure failure = notServing();
-        List<PartitionReader> readers = List.copyOf(waiting);
-        waiting.clear();
-        readers.forEach(reader -> reader.failed(failure));
+        watchers.failReaders(notServing());
     }
 
-    /**
-     * Notifies readers and the consumer controller once per turn, however many batches were
-     * committed in it.
-     */
-    void wake() {
-        if (!wakeQueued) {
-            wakeQueued = true;
-            shard.atTurnEnd(() -> {
-                wakeQueued = false;
-                if (listener != null) {
-                    listener.advanced(log.committedEnd(), log.lowMark());
-                }
-                List<PartitionReader> readers = new ArrayList<>(waiting);
-                waiting.clear();
-                readers.forEach(PartitionReader::dataArrived);
-            });
-        }
+    /** The readers and the listener that wait for commits. */
+    CommitWatchers watchers() {
+        return watchers;
     }
 
     // ------------------------------------------------------------------ read
@@ -334,34 +268,12 @@ public final class StreamController implements LogListener {
     }
 
     /**
-     * Notifies the reader once: when more data is committed, or when the partition stops serving.
-     */
-    void awaitData(PartitionReader reader) {
-        waiting.add(reader);
-    }
-
-    void stopWaiting(PartitionReader reader) {
-        waiting.remove(reader);
-    }
-
-    /**
      * Finds the first offset whose record has this timestamp or a later one.
      *
      * @param then receives the offset on the shard; the committed end if there is no such record
      */
     public void offsetForTime(long timeMs, Consumer<Long> then) {
-        long end = log.committedEnd();
-        services.logs()
-                .diskReads()
-                .execute(() -> {
-                    try {
-                        long found = TimeSearch.find(shard.store(), log.group(), timeMs, end);
-                        shard.execute(() -> then.accept(found));
-                    } catch (StoreClosedException e) {
-                        // The node is stopping, so nobody waits for the result.
-                        return;
-                    }
-                });
+        TimeSearch.start(log, services.logs().diskReads(), timeMs, then);
     }
 
     // ------------------------------------------------------------------ retention
@@ -372,13 +284,13 @@ public final class StreamController implements LogListener {
      */
     public void enforceRetention() {
         shard.checkThread();
-        if (closed) {
+        if (serving.isClosed()) {
             return; // the partition may have a new controller already
         }
         tables.tidy();
         heap.count();
-        if (serving) {
-            trimTo(intents().floor());
+        if (isServing()) {
+            trims.trimTo(intents().floor());
             trims.enforce(spec.retention());
         }
     }
@@ -393,23 +305,6 @@ public final class StreamController implements LogListener {
         trims.before(before, then);
     }
 
-    /** Raises the low mark if this replica leads. The offset must be the start of a batch. */
-    void trimAsLeader(long newLowMark) {
-        if (serving) {
-            SortedMap<Long, Intent> open = intents().open();
-            trimTo(open.isEmpty() ? newLowMark : Math.min(newLowMark, open.firstKey()));
-            wake();
-        }
-    }
-
-    private void trimTo(long newLowMark) {
-        if (newLowMark > log.lowMark()) {
-            tables.checkpoint(); // batches below the low mark cannot be replayed
-            log.trim(Math.min(Math.min(newLowMark, tables.neededFrom()), log.committedEnd()));
-            intents().trimmed(log.lowMark());
-        }
-    }
-
     /**
      * Closes the controller for good, because the partition was deleted or the node is stopping.
      */
@@ -417,7 +312,7 @@ public final class StreamController implements LogListener {
         if (reason == StopReason.SHUTDOWN) {
             tables.checkpoint();
         }
-        closed = true;
+        serving.close();
         awaitingTerm.drain();
         log.close(reason);
         heap.close();
@@ -431,6 +326,10 @@ public final class StreamController implements LogListener {
 
     public PartitionPlace place() {
         return place;
+    }
+
+    PartitionTables tables() {
+        return tables;
     }
 
     StreamSpec spec() {
@@ -459,7 +358,7 @@ public final class StreamController implements LogListener {
 
     /** Why the partition has stopped on this node until an operator acts, or null. Thread-safe. */
     public @Nullable StopReason gaveUp() {
-        return gaveUp;
+        return serving.gaveUp();
     }
 
     /**
@@ -467,15 +366,6 @@ public final class StreamController implements LogListener {
      * once.
      */
     public boolean isServing() {
-        return serving;
-    }
-
-    /** Converts the acknowledgement level of a request. */
-    public static AckLevel level(io.hadron.proto.wire.Acks acks) {
-        return switch (acks) {
-            case WRITE -> AckLevel.WRITE;
-            case ALL -> AckLevel.ALL;
-            case MAJORITY, UNRECOGNIZED -> AckLevel.MAJORITY;
-        };
+        return serving.isServing();
     }
 }

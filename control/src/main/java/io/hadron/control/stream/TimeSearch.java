@@ -1,13 +1,18 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.shard.Shard;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.storage.ReadOutcome;
 import io.hadron.storage.Store;
+import io.hadron.storage.StoreClosedException;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Finds the first record at or after a timestamp. The store's index knows only whole batches. It
@@ -35,6 +40,20 @@ final class TimeSearch {
         this.store = store;
         this.group = group;
         this.timeMs = timeMs;
+    }
+
+    /** Searches the committed records on a disk thread, and calls back on the shard. */
+    static void start(ReplicaLog log, Executor diskReads, long timeMs, Consumer<Long> then) {
+        Shard shard = log.shard();
+        long end = log.committedEnd();
+        diskReads.execute(() -> {
+            try {
+                long found = find(shard.store(), log.group(), timeMs, end);
+                shard.execute(() -> then.accept(found));
+            } catch (StoreClosedException e) {
+                return; // the node is stopping, so nobody waits for the result
+            }
+        });
     }
 
     /**

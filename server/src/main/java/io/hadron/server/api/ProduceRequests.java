@@ -6,8 +6,10 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Acks;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.IdVerdict;
 import io.hadron.proto.wire.ProduceRequest;
@@ -63,7 +65,7 @@ final class ProduceRequests {
                         batch,
                         header.getPartitions(),
                         payload,
-                        StreamController.level(header.getAcks()),
+                        level(header.getAcks()),
                         Math.clamp(timeout, 1, MAX_TIMEOUT_MS),
                         new ProduceResponder(call.reply(), batch, received, header.getKnowsIds()),
                         call.input()::release);
@@ -113,5 +115,13 @@ final class ProduceRequests {
                 reply.fail(failure);
             }
         }
+    }
+
+    private static AckLevel level(Acks acks) {
+        return switch (acks) {
+            case WRITE -> AckLevel.WRITE;
+            case ALL -> AckLevel.ALL;
+            case MAJORITY, UNRECOGNIZED -> AckLevel.MAJORITY;
+        };
     }
 }
