@@ -1,6 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.StreamController;
@@ -13,24 +14,21 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.DelayedResponse;
-import io.hadron.proto.wire.Failure;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Lists and cancels the delayed messages of a group. The group knows the ones below its head; the
  * others are read from the log. Shard thread only.
  */
-public record DelayedMessages(
-        ConsumerController controller, ObjectId group, Consumer<Failure> failed) {
+public record DelayedMessages(ConsumerController controller, ObjectId group) {
     private static final int PAGE = 10_000;
 
     /**
      * Reports the next delayed messages from an offset on. The page may be empty although more
      * follow.
      */
-    public void list(long from, Consumer<DelayedResponse> then) {
-        GroupReport report = GroupOperations.report(controller, group, failed);
+    public void list(long from, Reply<DelayedResponse> reply) {
+        GroupReport report = GroupOperations.report(controller, group, reply);
         if (report == null) {
             return;
         }
@@ -40,7 +38,7 @@ public record DelayedMessages(
         if (from < report.head()) {
             List<ScreenedRecord> found = report.delayed(from, PAGE);
             found.forEach(record -> page.addOffsets(record.offset()).addDueMs(record.dueMs()));
-            then.accept(
+            reply.answer(
                     page.setNext(
                                     found.size() == PAGE
                                             ? found.getLast().offset() + 1
@@ -55,9 +53,9 @@ public record DelayedMessages(
                 batches -> {
                     page.setNext(Math.max(from, partition.log().lowMark()));
                     batches.forEach(batch -> addAhead(page, batch, report));
-                    then.accept(page.build());
+                    reply.answer(page.build());
                 },
-                failed);
+                reply::fail);
     }
 
     private void addAhead(DelayedResponse.Builder page, StoredBatch batch, GroupReport report) {
@@ -86,7 +84,7 @@ public record DelayedMessages(
         return intents.undecidedAt(offset) == null && !intents.isDropped(offset);
     }
 
-    public void cancel(long offset, Runnable done) {
+    public void cancel(long offset, Reply<DelayedResponse> reply) {
         RecordLookup.find(
                 controller.partition(),
                 offset,
@@ -95,10 +93,11 @@ public record DelayedMessages(
                         GroupOperations.change(
                                 controller,
                                 new ConsumerInput.CancelDelayed(group, offset),
-                                _ -> done.run(),
-                                failed);
+                                Reply.of(
+                                        _ -> reply.answer(DelayedResponse.getDefaultInstance()),
+                                        reply::fail));
                     } else {
-                        failed.accept(
+                        reply.fail(
                                 Failures.of(
                                         ErrorCode.NOT_DELAYED,
                                         controller.partition().place()
@@ -106,6 +105,6 @@ public record DelayedMessages(
                                                 + offset));
                     }
                 },
-                failed);
+                reply::fail);
     }
 }

@@ -1,6 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.BlockedLane;
 import io.hadron.core.consumer.GroupReport;
@@ -14,22 +15,19 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.BlockedKey;
 import io.hadron.proto.wire.ExplainResponse;
-import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.GroupPartition;
 import java.time.Instant;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the state of messages in a group. Shard thread only. */
-public record Explanations(
-        ConsumerController controller, GroupInfo group, Consumer<Failure> failed) {
+public record Explanations(ConsumerController controller, GroupInfo group) {
     private static final int NAMED_KEYS = 3;
 
-    public void explain(long offset, Consumer<ExplainResponse> then) {
+    public void explain(long offset, Reply<ExplainResponse> reply) {
         OffsetFate fate = fateOf(offset);
         StreamController partition = controller.partition();
         if (fate == null) {
-            failed.accept(
+            reply.fail(
                     Failures.of(ErrorCode.UNAVAILABLE, "the group is not ready on this partition"));
             return;
         }
@@ -40,7 +38,7 @@ public record Explanations(
                     partition,
                     offset,
                     found ->
-                            then.accept(
+                            reply.answer(
                                     answer(
                                             plain.getReason(),
                                             "key "
@@ -50,13 +48,13 @@ public record Explanations(
                                                     + " ("
                                                     + first
                                                     + ")")),
-                    _ -> then.accept(plain));
+                    _ -> reply.answer(plain));
         } else if (plain.getReason().equals("AHEAD")) {
             RecordLookup.find(
                     partition,
                     offset,
                     found ->
-                            then.accept(
+                            reply.answer(
                                     found.dueMs() > controller.leader().wallMs()
                                             ? describe(
                                                     new OffsetFate.Delayed(found.dueMs()),
@@ -64,9 +62,9 @@ public record Explanations(
                                                     partition,
                                                     offset)
                                             : plain),
-                    _ -> then.accept(plain));
+                    _ -> reply.answer(plain));
         } else {
-            then.accept(plain);
+            reply.answer(plain);
         }
     }
 

@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerOutcome;
 import io.hadron.core.consumer.GroupCounters;
@@ -20,7 +21,6 @@ import io.hadron.proto.wire.MemberInfo;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +36,7 @@ public final class GroupOperations {
 
     /** Feeds an input to the machine; reports success when the outcome is durable. */
     public static void change(
-            ConsumerController controller,
-            ConsumerInput input,
-            Consumer<? super Boolean> done,
-            Consumer<Failure> failed) {
+            ConsumerController controller, ConsumerInput input, Reply<Boolean> reply) {
         controller
                 .leader()
                 .step(
@@ -49,15 +46,15 @@ public final class GroupOperations {
                             public void outcome(ConsumerOutcome outcome) {
                                 Failure failure = ChannelTable.refusal(outcome);
                                 if (failure == null) {
-                                    done.accept(true);
+                                    reply.answer(true);
                                 } else {
-                                    failed.accept(failure);
+                                    reply.fail(failure);
                                 }
                             }
 
                             @Override
                             public void lost(Failure failure) {
-                                failed.accept(failure);
+                                reply.fail(failure);
                             }
                         });
     }
@@ -66,16 +63,15 @@ public final class GroupOperations {
      * Collects the group's figures. The age of the oldest unfinished message may need a read from
      * disk.
      *
-     * @param failed gets the reason if the group has no figures yet
+     * @param reply fails if the group has no figures yet
      */
     public static void figures(
             ConsumerController controller,
             SchemaObject.GroupInfo defined,
-            Consumer<GroupPartition> then,
-            Consumer<Failure> failed) {
+            Reply<GroupPartition> reply) {
         ObjectId group = defined.id();
         GroupStatus status = controller.leader().status(group);
-        GroupReport report = report(controller, group, failed);
+        GroupReport report = report(controller, group, reply);
         if (status == null || report == null) {
             return;
         }
@@ -93,7 +89,7 @@ public final class GroupOperations {
             figures.setDeadLetterProblem(problem);
         }
         figures.setDelayed(report.delayedCount()).setBehindKey(report.behindCount());
-        new Explanations(controller, defined, failed)
+        new Explanations(controller, defined)
                 .addBlockedKeys(
                         report,
                         figures,
@@ -103,7 +99,7 @@ public final class GroupOperations {
                                         status,
                                         0,
                                         (messages, millis) ->
-                                                then.accept(
+                                                reply.answer(
                                                         figures.setLag(messages)
                                                                 .setLagMs(millis)
                                                                 .build())));
@@ -111,10 +107,10 @@ public final class GroupOperations {
 
     /** Returns the view of a group. If there is none, it reports the reason and returns null. */
     static @Nullable GroupReport report(
-            ConsumerController controller, ObjectId group, Consumer<Failure> failed) {
+            ConsumerController controller, ObjectId group, Reply<?> reply) {
         GroupReport report = controller.isLeading() ? controller.machine().report(group) : null;
         if (report == null) {
-            failed.accept(
+            reply.fail(
                     controller.isLeading()
                             ? Failures.of(
                                     ErrorCode.UNAVAILABLE,

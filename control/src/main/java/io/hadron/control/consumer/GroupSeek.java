@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerLimits;
@@ -13,7 +14,6 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.SeekReport;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * One seek of a group on one partition. A seek forward first searches the skipped records for
@@ -26,8 +26,7 @@ public final class GroupSeek {
     private final ConsumerController controller;
     private final ObjectId group;
     private final boolean keepsDelayed;
-    private final Consumer<SeekReport> done;
-    private final Consumer<Failure> failed;
+    private final Reply<SeekReport> reply;
     private final List<ScreenedRecord> ahead = new ArrayList<>();
     private long target;
     private long deadlineMs;
@@ -36,13 +35,11 @@ public final class GroupSeek {
             ConsumerController controller,
             ObjectId group,
             boolean keepsDelayed,
-            Consumer<SeekReport> done,
-            Consumer<Failure> failed) {
+            Reply<SeekReport> reply) {
         this.controller = controller;
         this.group = group;
         this.keepsDelayed = keepsDelayed;
-        this.done = done;
-        this.failed = failed;
+        this.reply = reply;
     }
 
     /** Moves the group, and reports when that is durable. */
@@ -53,7 +50,7 @@ public final class GroupSeek {
     }
 
     private void search(long searched) {
-        GroupReport report = GroupOperations.report(controller, group, failed);
+        GroupReport report = GroupOperations.report(controller, group, reply);
         if (report == null) {
             return;
         }
@@ -65,8 +62,8 @@ public final class GroupSeek {
             move(from);
             return;
         }
-        new DelayedMessages(controller, group, failure -> unreadable(from, failure))
-                .list(from, this::found);
+        new DelayedMessages(controller, group)
+                .list(from, Reply.of(this::found, failure -> unreadable(from, failure)));
     }
 
     private void found(DelayedResponse page) {
@@ -83,12 +80,12 @@ public final class GroupSeek {
         if (ErrorCode.of(failure.getCode()) == ErrorCode.STORAGE_DAMAGED) {
             move(from);
         } else {
-            failed.accept(failure);
+            reply.fail(failure);
         }
     }
 
     private void move(long searched) {
-        GroupReport report = GroupOperations.report(controller, group, failed);
+        GroupReport report = GroupOperations.report(controller, group, reply);
         if (report == null) {
             return;
         }
@@ -116,7 +113,6 @@ public final class GroupSeek {
         GroupOperations.change(
                 controller,
                 new ConsumerInput.Seek(group, target, keepsDelayed, ahead),
-                _ -> done.accept(result),
-                failed);
+                Reply.of(_ -> reply.answer(result), reply::fail));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.ReadChannel;
 import io.hadron.core.consumer.GroupSettings;
@@ -286,10 +287,11 @@ class PartitionBenchTest {
                     GroupOperations.figures(
                             bench.consumers,
                             PartitionBench.definition(null),
-                            figures -> {
-                                throw new AssertionError("figures of nothing: " + figures);
-                            },
-                            refusal::set));
+                            Reply.of(
+                                    figures -> {
+                                        throw new AssertionError("figures of nothing: " + figures);
+                                    },
+                                    refusal::set)));
             assertThat(refusal.get().getCode()).isEqualTo(ErrorCode.UNAVAILABLE.number());
             assertThat(bench.consumers.gaveUp()).isEqualTo(StopReason.DEFECT);
             PartitionBench.Fate fate = bench.produce(1, 10, AckLevel.MAJORITY, 0);
@@ -486,10 +488,11 @@ class PartitionBenchTest {
                     GroupOperations.figures(
                             bench.consumers,
                             PartitionBench.definition(new ObjectId(77)),
-                            figures -> {
-                                throw new AssertionError("figures of nothing: " + figures);
-                            },
-                            refusal::set));
+                            Reply.of(
+                                    figures -> {
+                                        throw new AssertionError("figures of nothing: " + figures);
+                                    },
+                                    refusal::set)));
             assertThat(refusal.get().getCode()).isEqualTo(ErrorCode.UNAVAILABLE.number());
         }
     }

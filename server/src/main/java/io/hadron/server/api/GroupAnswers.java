@@ -112,41 +112,36 @@ final class GroupAnswers {
                                             consumers,
                                             group.id(),
                                             !request.getDropDelayed(),
-                                            report -> {
-                                                reports.add(report);
-                                                reply.answer(true);
-                                            },
-                                            reply::fail);
+                                            Reply.of(
+                                                    report -> {
+                                                        reports.add(report);
+                                                        reply.answer(true);
+                                                    },
+                                                    reply::fail));
                             ReadRequests.resolve(consumers.partition(), start, seek::to);
                         });
         return moved.toBuilder().addAllSeeks(reports).build();
     }
 
     private static BiConsumer<ConsumerController, Reply<Boolean>> step(ConsumerInput input) {
-        return (consumers, reply) ->
-                GroupOperations.change(consumers, input, reply::answer, reply::fail);
+        return (consumers, reply) -> GroupOperations.change(consumers, input, reply);
     }
 
     ExplainResponse explain(ExplainRequest request) throws RequestFailure, InterruptedException {
         Part part = part(request.getGroup(), request.getConsumerGroup());
         return part.ask(reply ->
-                new Explanations(part.consumers(), part.group(), reply::fail)
-                        .explain(request.getOffset(), reply::answer));
+                new Explanations(part.consumers(), part.group())
+                        .explain(request.getOffset(), reply));
     }
 
     DelayedResponse delayed(DelayedRequest request) throws RequestFailure, InterruptedException {
         Part part = part(request.getGroup(), request.getConsumerGroup());
-        return part.ask(
-                reply -> part.delayed(reply).list(Math.max(0, request.getOffset()), reply::answer));
+        return part.ask(reply -> part.delayed().list(Math.max(0, request.getOffset()), reply));
     }
 
     DelayedResponse cancel(DelayedRequest request) throws RequestFailure, InterruptedException {
         Part part = part(request.getGroup(), request.getConsumerGroup());
-        return part.ask(reply ->
-                part.delayed(reply)
-                        .cancel(
-                                request.getOffset(),
-                                () -> reply.answer(DelayedResponse.getDefaultInstance())));
+        return part.ask(reply -> part.delayed().cancel(request.getOffset(), reply));
     }
 
     /** A group on one partition. */
@@ -155,8 +150,8 @@ final class GroupAnswers {
             return ShardCalls.await(ShardCalls.ask(consumers.partition().shard(), question));
         }
 
-        DelayedMessages delayed(Reply<?> reply) {
-            return new DelayedMessages(consumers, group.id(), reply::fail);
+        DelayedMessages delayed() {
+            return new DelayedMessages(consumers, group.id());
         }
     }
 
@@ -261,9 +256,7 @@ final class GroupAnswers {
                 rounds.onEach(
                         group,
                         -1,
-                        (consumers, reply) ->
-                                GroupOperations.figures(
-                                        consumers, group, reply::answer, reply::fail));
+                        (consumers, reply) -> GroupOperations.figures(consumers, group, reply));
         return GroupWire.info(
                 group, metadata.get().stream(group.streamId()), figures.without(without));
     }

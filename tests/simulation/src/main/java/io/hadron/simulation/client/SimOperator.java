@@ -2,6 +2,7 @@ package io.hadron.simulation.client;
 
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.GroupOperations;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ObjectId;
@@ -58,7 +59,7 @@ public final class SimOperator {
             return;
         }
         GroupOperations.change(
-                consumers, input.apply(consumers.partition()), done -> {}, failure -> {});
+                consumers, input.apply(consumers.partition()), Reply.of(done -> {}, failure -> {}));
     }
 
     private void seek() {

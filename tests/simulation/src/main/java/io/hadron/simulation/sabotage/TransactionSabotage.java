@@ -4,6 +4,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.node.TransactionRoutes;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
@@ -195,8 +196,7 @@ public final class TransactionSabotage implements TransactionPost {
             GroupOperations.change(
                     consumers,
                     new ConsumerInput.RecordsDecided(OffsetRanges.of(0, Long.MAX_VALUE), false),
-                    _ -> {},
-                    _ -> {});
+                    Reply.of(_ -> {}, _ -> {}));
         }
     }
 
