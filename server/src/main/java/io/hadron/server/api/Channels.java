@@ -47,6 +47,12 @@ final class Channels {
         return open == null ? null : open.source;
     }
 
+    /** Removes a channel, but not a later one with its id. */
+    void forget(ClientChannel<?, ?> channel) {
+        byId.computeIfPresent(
+                channel.id(), (_, open) -> open.channel.equals(channel) ? null : open);
+    }
+
     /** Returns the needs of a channel. An unknown one passes, since the handler refuses it. */
     Needs needsOf(long id) {
         Open open = byId.get(id);

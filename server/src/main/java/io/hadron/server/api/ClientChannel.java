@@ -60,7 +60,7 @@ final class ClientChannel<A, P> implements Feed<A, P> {
 
     /** Removes the channel from its connection, and sends nothing. */
     void detach() {
-        channels.remove(id);
+        channels.forget(this);
     }
 
     @Override

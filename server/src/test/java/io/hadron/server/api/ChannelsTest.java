@@ -1,0 +1,48 @@
+package io.hadron.server.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Failure;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.session.RecordingFeed;
+import org.junit.jupiter.api.Test;
+
+class ChannelsTest {
+    private final Channels channels = new Channels();
+
+    @Test
+    void theLateEndOfAChannelDoesNotHideItsSuccessorFromTheCheck() throws RequestFailure {
+        ClientChannel<?, ?> closed = open(new RecordingFeed<>());
+        channels.remove(closed.id());
+        RecordingFeed<?, ?> successor = new RecordingFeed<>();
+        open(successor);
+
+        closed.end(Failure.getDefaultInstance());
+        channels.endRefused(
+                new Guard(
+                        successor.caller(),
+                        (_, _, _) -> false,
+                        MetadataState::genesis,
+                        channels::needsOf));
+
+        assertThat(successor.ended).isDone();
+    }
+
+    private ClientChannel<?, ?> open(RecordingFeed<?, ?> feed) throws RequestFailure {
+        ClientChannel<?, ?> channel = new ClientChannel<>(channels, 1, Needs.EVERY_CALLER, feed);
+        channel.attach(
+                new Channels.Source() {
+                    @Override
+                    public void grant(Credit credit) {}
+
+                    @Override
+                    public void close(boolean lost, Runnable then) {
+                        then.run();
+                    }
+                });
+        return channel;
+    }
+}
