@@ -105,10 +105,7 @@ public final class HadronCli {
 
     private static Duration duration(String text) {
         try {
-            Duration parsed =
-                    text.matches("[0-9]{1,9}")
-                            ? Duration.ofSeconds(Long.parseLong(text))
-                            : DurationText.parse(text);
+            Duration parsed = DurationText.parseOption(text);
             if (parsed.isZero()) {
                 throw new TypeConversionException("it must be longer than 0");
             }

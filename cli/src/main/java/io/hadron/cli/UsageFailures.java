@@ -3,7 +3,7 @@ package io.hadron.cli;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
-import io.hadron.operations.Spelling;
+import io.hadron.core.model.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package io.hadron.operations;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.Spelling;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package io.hadron.operations;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Spelling;
 import java.util.Collection;
 import java.util.List;
 

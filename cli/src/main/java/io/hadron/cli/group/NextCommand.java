@@ -89,7 +89,7 @@ final class NextCommand extends CliCommand {
         }
         String advice = "for instance hadron group next GROUP --nack 30s";
         try {
-            Duration delay = DurationText.parse(nack.matches("[0-9]+") ? nack + "s" : nack);
+            Duration delay = DurationText.parseOption(nack);
             if (delay.compareTo(LONGEST_DELAY) > 0) {
                 throw OperationFailure.usage("--nack delays for at most 49 days", advice);
             }
