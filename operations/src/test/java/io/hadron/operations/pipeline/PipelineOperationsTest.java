@@ -1,0 +1,61 @@
+package io.hadron.operations.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.admin.InstanceFilter;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.LocalCall;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class PipelineOperationsTest {
+    @AutoClose private final LocalCall call = LocalCall.start();
+
+    private static final String SHIP = "default/ship";
+
+    private String first = "";
+
+    @BeforeEach
+    void startTwoInstances() {
+        call.client()
+                .applyYaml(
+                        "kind: Pipeline\nmetadata: {name: ship}\nspec: {input: orders, stages: [{name: pack}]}");
+        first = "0/" + call.order("a");
+        call.order("b");
+    }
+
+    @Test
+    void aListTellsThatItIsCut() {
+        var report =
+                PipelineOperations.instances(
+                        call, SHIP, new InstanceFilter(false, false, "", null, 1));
+        assertThat(report.json())
+                .extracting(row -> row.path("at").asText())
+                .containsExactly("pack");
+        assertThat(report.notes()).singleElement().asString().startsWith("There are more than 1");
+    }
+
+    @Test
+    void aMissingInstanceDoesNotStopTheOthers() {
+        var report =
+                PipelineOperations.cancel(
+                        call, SHIP, new InstanceChoice.Named(List.of("0/99", first)));
+        assertThat(report.json().path("cancelled").asInt()).isEqualTo(1);
+        assertThat(report.shortfall()).isEqualTo(FailureKind.NOT_FOUND);
+        assertThat(PipelineOperations.instance(call, SHIP, first).path("state").asText())
+                .isEqualTo("CANCELLED");
+    }
+
+    @Test
+    void aRetryThatChangesNothingFails() {
+        assertThatThrownBy(() ->
+                        PipelineOperations.retry(
+                                call, SHIP, new InstanceChoice.Named(List.of(first))))
+                .hasMessage("default/ship " + first + " is not parked");
+    }
+}
