@@ -15,6 +15,7 @@ import io.hadron.core.consumer.planted.PeerRing;
 import io.hadron.core.partition.planted.PartitionPeer;
 import io.hadron.core.planted.Clocks;
 import io.hadron.core.planted.Sockets;
+import io.hadron.operations.planted.LocalOperation;
 import io.hadron.server.api.planted.FramingHandler;
 import io.hadron.server.planted.SideDoor;
 import io.hadron.storage.NosyPort;
@@ -143,6 +144,14 @@ class PlantedOffendersTest {
                                 violations("one class makes a node's sockets", SideDoor.class)))
                 .contains(".socket()", ".reference()", ".channel()", ".factory()", ".bootstrap()")
                 .doesNotContain(".allowed(");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"print", "prompt", "flags", "file", "process", "variable"})
+    void operationsStayOffTheirHost(String method) {
+        assertThat(violations("operations stay off their host", LocalOperation.class))
+                .anyMatch(line -> line.contains("LocalOperation." + method + "("))
+                .noneMatch(line -> line.contains("LocalOperation.time("));
     }
 
     @Test

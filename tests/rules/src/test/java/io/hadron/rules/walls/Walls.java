@@ -1,8 +1,10 @@
 package io.hadron.rules.walls;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -170,6 +172,7 @@ final class Walls {
         LIBRARIES.forEach(
                 (library, users) -> rules.put(library + " stays inside", library(library, users)));
         rules.put("one class makes a node's sockets", oneClassMakesSockets());
+        rules.put("operations stay off their host", operationsStayOffTheirHost());
         rules.put("packages are null-marked", packagesAreNullMarked());
         rules.put("names say what a class does", namesSayWhat());
         return rules;
@@ -285,6 +288,24 @@ final class Walls {
                 .doNotHaveFullyQualifiedName("io.hadron.server.network.NodePorts")
                 .should(new SocketCondition())
                 .because("a rule for connections, such as encryption, must reach every port");
+    }
+
+    static ArchRule operationsStayOffTheirHost() {
+        return noClasses()
+                .that()
+                .resideInAPackage("io.hadron.operations..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(
+                        "picocli\\..*|java\\.(nio\\.file\\..*|io\\.(Print.*|Console|.*File.*)|lang\\.(IO|Process.*|Runtime))")
+                .orShould()
+                .accessTargetWhere(
+                        target(
+                                fullNameMatching(
+                                        "java\\.lang\\.System\\.(in|out|err|(exit|getenv|console)\\(.*)|.*\\.printStackTrace\\(.*")))
+                .because(
+                        "a remote caller must reach neither the terminal nor the files and processes of a node")
+                .allowEmptyShould(true);
     }
 
     static ArchRule packagesAreNullMarked() {
