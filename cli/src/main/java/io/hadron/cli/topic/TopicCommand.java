@@ -4,19 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.data.TextStream;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.output.Table;
-import io.hadron.cli.pipeline.Program;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.LastStep;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.HadronClient;
-import io.hadron.client.Responder;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicHandler;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.Topics;
-import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
@@ -27,18 +24,10 @@ import io.hadron.operations.topic.TopicOperations;
 import io.hadron.proto.TopicNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -58,34 +47,11 @@ import picocli.CommandLine.Parameters;
             TopicCommand.Pub.class,
             TopicCommand.Sub.class,
             TopicCommand.Request.class,
-            TopicCommand.Reply.class
+            ReplyCommand.class
         })
 public final class TopicCommand {
-    private static final Duration POLL = Duration.ofMillis(200);
 
     private TopicCommand() {}
-
-    /** The options that describe a message. */
-    static final class Content {
-        @Option(names = "--key", paramLabel = "KEY", description = "The key.")
-        private @Nullable String key;
-
-        @Option(
-                names = {"-H", "--header"},
-                paramLabel = "NAME=VALUE",
-                description = "A header. May be repeated.")
-        private Map<String, String> headers = new LinkedHashMap<>();
-
-        @Option(
-                names = "--type",
-                paramLabel = "TYPE",
-                description = "Send a CloudEvent of this type.")
-        private @Nullable String type;
-
-        Envelope envelope() {
-            return new Envelope(key, headers, type);
-        }
-    }
 
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
@@ -95,42 +61,6 @@ public final class TopicCommand {
         return node.path("value").isValueNode() && !node.path("value").isPojo()
                 ? node.path("value").asText("")
                 : Json.compact(node.path("value"));
-    }
-
-    /**
-     * Waits until the count is reached, the user stops the command, or nothing has come for the
-     * time of --timeout.
-     */
-    private static int follow(
-            Session session,
-            StopSignal stop,
-            Subscription subscription,
-            AtomicLong seen,
-            long count) {
-        long last = 0;
-        long sinceNanos = System.nanoTime();
-        try {
-            while (seen.get() < count && !subscription.await(POLL)) {
-                if (seen.get() != last) {
-                    last = seen.get();
-                    sinceNanos = System.nanoTime();
-                } else if (session.options().timeout() != null
-                        && System.nanoTime() - sinceNanos > session.timeout().toNanos()) {
-                    if (count == Long.MAX_VALUE) {
-                        break;
-                    }
-                    throw new OperationFailure(
-                            FailureKind.UNAVAILABLE,
-                            "only " + last + " of " + count + " messages came in time",
-                            "topics keep nothing: subscribe before the messages are published");
-                }
-            }
-        } catch (InterruptedException e) {
-            if (!stop.stopped()) {
-                Thread.currentThread().interrupt();
-            }
-        }
-        return ExitCode.OK;
     }
 
     @Command(name = "pub", description = "Publish a message, or each line of standard input.")
@@ -148,7 +78,7 @@ public final class TopicCommand {
                 description = "One message each.")
         private List<String> values = new ArrayList<>();
 
-        @Mixin private Content content = new Content();
+        @Mixin private MessageOptions content = new MessageOptions();
 
         @Override
         protected int run(Session session) throws IOException {
@@ -255,7 +185,7 @@ public final class TopicCommand {
                         TopicOperations.subscribe(session, pattern, queue, print)) {
                     started.complete(subscription);
                     session.say("Listening on " + pattern + ". Ctrl-C ends.");
-                    code = follow(session, stop, subscription, seen, count);
+                    code = Listening.await(session, stop, subscription, seen, count);
                 }
             }
             RuntimeException failed = failure.get();
@@ -289,7 +219,7 @@ public final class TopicCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The request.")
         private String value = "";
 
-        @Mixin private Content content = new Content();
+        @Mixin private MessageOptions content = new MessageOptions();
 
         @Override
         protected int run(Session session) {
@@ -297,103 +227,6 @@ public final class TopicCommand {
                     TopicOperations.request(session, topic, content.envelope(), utf8(value));
             session.output().object(reply, node -> Table.oneLine(value(node)) + "\n");
             return ExitCode.OK;
-        }
-    }
-
-    @Command(
-            name = "reply",
-            description =
-                    "Answer requests: with a value, the output of a command, or the request itself.")
-    static final class Reply extends CliCommand {
-        @Parameters(
-                index = "0",
-                paramLabel = "PATTERN",
-                description = "A topic; * stands for one word, > for the rest.")
-        private String pattern = "";
-
-        @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The reply.")
-        private @Nullable String value;
-
-        @Option(
-                names = "--exec",
-                paramLabel = "COMMAND",
-                description = "Shell command that reads the request and prints the reply.")
-        private @Nullable String command;
-
-        @Option(names = "--count", paramLabel = "N", description = "End after this many requests.")
-        private long count = Long.MAX_VALUE;
-
-        @Mixin private Content content = new Content();
-
-        @Override
-        protected int run(Session session) {
-            if (value != null && command != null) {
-                throw OperationFailure.usage(
-                        "a VALUE and --exec exclude each other", "use one of them");
-            }
-            AtomicLong seen = new AtomicLong();
-            Set<Program> running = ConcurrentHashMap.newKeySet();
-            CompletableFuture<Subscription> started = new CompletableFuture<>();
-            CompletableFuture<Boolean> overdue = new CompletableFuture<>();
-            Envelope envelope = content.envelope();
-            Responder responder =
-                    request -> {
-                        boolean last = seen.incrementAndGet() >= count;
-                        try {
-                            return envelope.event(
-                                    command != null
-                                            ? execute(session, command, request, running)
-                                            : value != null ? utf8(value) : request.value());
-                        } finally {
-                            if (last || overdue.isDone()) {
-                                started.join()
-                                        .close(); // other responders get the buffered requests
-                            }
-                        }
-                    };
-            try (StopSignal stop = new StopSignal(Program.STOP_SECONDS);
-                    Subscription subscription =
-                            session.client().topics().respond(pattern, responder)) {
-                started.complete(subscription);
-                session.say("Answering requests on " + pattern + ". Ctrl-C ends.");
-                int code = follow(session, stop, subscription, seen, count);
-                if (stop.stopped() && command != null) {
-                    Program.stopSoon(running, session::say);
-                    var _ =
-                            overdue.completeOnTimeout(
-                                    true, Program.GRACE_SECONDS / 2, TimeUnit.SECONDS);
-                }
-                return code;
-            }
-        }
-
-        private static byte[] execute(
-                Session session, String command, TopicMessage request, Set<Program> running)
-                throws IOException, InterruptedException {
-            long deadline = System.nanoTime() + session.timeout().toNanos();
-            Program program = new Program(command, session::say);
-            running.add(program);
-            try (program) {
-                program.write(Objects.requireNonNullElse(request.value(), new byte[0]), true);
-                StringJoiner reply = new StringJoiner("\n");
-                for (String line = program.next(deadline);
-                        line != null;
-                        line = program.next(deadline)) {
-                    if (reply.add(line).length() > TopicNames.MAX_BATCH_BYTES) {
-                        throw new IOException("the command printed more than 512 KiB");
-                    }
-                }
-                String failure = program.failure(deadline);
-                if (failure != null) {
-                    throw new IOException(failure);
-                }
-                return utf8(reply.toString());
-            } catch (TimeoutException e) {
-                throw new IOException(
-                        "the command was stopped after " + session.timeout().toSeconds() + " s", e);
-            } finally {
-                running.remove(program);
-            }
         }
     }
 }
