@@ -41,6 +41,19 @@ public final class Peek {
         Backlog.read(call, stream, reader(start, undecided), offsets, wantsMore);
     }
 
+    /** Returns the newest records of all partitions, sorted by time. */
+    public List<Message> newest(int most) {
+        List<Message> found = new ArrayList<>();
+        for (PartitionOffsets offsets : offsets(StartAt.latest())) {
+            found.addAll(newest(offsets, most));
+        }
+        found.sort(
+                Comparator.comparingLong(Message::timestamp)
+                        .thenComparingInt(Message::partition)
+                        .thenComparingLong(Message::offset));
+        return found.subList(Math.max(0, found.size() - most), found.size());
+    }
+
     /** Returns a message for each open transaction whose records were left out. */
     public List<String> leftOut() {
         List<String> notes = new ArrayList<>();
@@ -76,19 +89,6 @@ public final class Peek {
                     "its partitions are 0 to " + (all.size() - 1));
         }
         return one;
-    }
-
-    /** Returns the newest records of all partitions, sorted by time. */
-    public List<Message> newest(int most) {
-        List<Message> found = new ArrayList<>();
-        for (PartitionOffsets offsets : offsets(StartAt.latest())) {
-            found.addAll(newest(offsets, most));
-        }
-        found.sort(
-                Comparator.comparingLong(Message::timestamp)
-                        .thenComparingInt(Message::partition)
-                        .thenComparingLong(Message::offset));
-        return found.subList(Math.max(0, found.size() - most), found.size());
     }
 
     /**
