@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A leading machine with a log in memory. */
-final class Rig {
+class Rig {
     static final ObjectId ID = new ObjectId(7);
     static final TargetPartition TARGET = new TargetPartition(new ObjectId(3), 1);
     static final long TIMEOUT_MS = 10_000;
@@ -68,7 +68,11 @@ final class Rig {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    void define(
+    static String text(ByteBuffer bytes) {
+        return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+    }
+
+    final void define(
             int maxParallel,
             Ordering ordering,
             int history,
@@ -197,7 +201,7 @@ final class Rig {
     }
 
     String read(Blob blob) {
-        return StandardCharsets.UTF_8.decode(blob.in(log.get((int) blob.logOffset()))).toString();
+        return text(blob.in(log.get((int) blob.logOffset())));
     }
 
     /** Replays the log from an offset on. */
