@@ -1,69 +1,43 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.journal.ConsumerJournal;
+import io.hadron.control.journal.LogMachine;
 import io.hadron.control.log.LogListener;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
+import io.hadron.control.pipeline.PipelineDriver;
 import io.hadron.control.pipeline.PipelineServices;
 import io.hadron.control.pipeline.PipelineTerm;
-import io.hadron.control.session.Failures;
-import io.hadron.control.session.LeaderHints;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.PartitionListener;
 import io.hadron.control.stream.StreamController;
-import io.hadron.core.consumer.ConsumerEffect;
-import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerMachine;
-import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.replication.StopReason;
-import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.ObjectBacklog;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of the consumer controller of a partition. A leader serves consumers through the
- * {@link LeadingMachine}; it leads once its own log and its partition both serve. A follower keeps
- * the machine up to date, ready to lead.
+ * One replica of the consumer controller of a partition. It owns the log that the machines of the
+ * partition share, and passes the news of both logs to the {@link ConsumerJournal} and the {@link
+ * ConsumerLeadership}.
  *
  * <p>Shard thread only.
  */
 public final class ConsumerController implements LogListener, PartitionListener {
-    private static final long RETRY_MS = 5;
-    private static final long REPAIR_RETRY_MS = 1_000;
-
     private final StreamController partition;
-    private final GroupDirectory directory;
-    private final Shard shard;
-    private final LeaderHints hints;
     private final ReplicaLog log;
     private final GivenUpGroups givenUp;
     private final ConsumerJournal journal;
-    private final LeadingMachine leader;
-    private final DeadLetterPublisher deadLetters;
-    private final OldestWritten oldestWritten;
-    private final ChannelTable channels;
-    private final DeliveryPump pump;
-    private final GroupParticipant participant;
-    private final PipelineServices pipelineServices;
-
-    /** Exists while this replica leads a partition that has had a pipeline. */
-    private @Nullable PipelineTerm pipelines;
-
-    /**
-     * Exists while groups or pipelines that are ahead of the partition keep this replica from
-     * leading.
-     */
-    private @Nullable ReadersAhead ahead;
-
-    private boolean leadQueued;
-    private boolean logServes;
-    private long seenEnd = -1;
-    private long seenTerm = -1;
-    private long seenLowMark = -1;
+    private final GroupDriver groups;
+    private final PipelineDriver pipelines;
+    private final List<LogMachine> machines;
+    private final ConsumerLeadership leadership;
 
     /** Opens the controller from disk and attaches it to its partition. */
     public ConsumerController(
@@ -72,265 +46,74 @@ public final class ConsumerController implements LogListener, PartitionListener 
             GroupDirectory directory,
             ConsumerServices services) {
         this.partition = partition;
-        this.directory = directory;
-        this.shard = partition.shard();
-        this.hints = services.leaders();
+        Shard shard = partition.shard();
         StoredState state = StoredState.onDisk(shard.store(), group);
         this.log =
                 new ReplicaLog(
                         group,
                         false,
-                        ConsumerSnapshots.end(state),
+                        ConsumerJournal.snapshotEnd(state),
                         state,
                         shard,
                         services.logs(),
                         this);
         this.givenUp = new GivenUpGroups(partition.place(), log, services.logs().reader().heap());
         this.journal = new ConsumerJournal(log, shard, services.logs().reader(), givenUp::because);
-        this.leader = new LeadingMachine(journal, givenUp, partition, services, new Effects());
-        this.deadLetters =
-                new DeadLetterPublisher(
-                        partition,
-                        group,
-                        new DeadLetterPublisher.Services(
-                                directory,
-                                services.buffers(),
-                                services.traffic(),
-                                services.clock(),
-                                directory::groupName),
-                        leader::step);
-        this.oldestWritten = new OldestWritten(partition, services.clock());
-        this.channels =
-                new ChannelTable(
-                        leader,
-                        log,
-                        partition.place().stream(),
-                        directory,
-                        services.traffic(),
-                        this::deserted);
-        this.pump =
-                new DeliveryPump(
-                        leader,
-                        partition,
-                        channels,
-                        services.memory(),
-                        directory,
-                        new HeapLimit(leader, partition));
-        this.participant = new GroupParticipant(log, leader, partition);
-        this.pipelineServices =
+        this.groups =
+                new GroupDriver(journal, givenUp, partition, directory, services, this::failed);
+        PipelineServices pipelineServices =
                 new PipelineServices(
                         directory::publish,
                         services.logs().reader(),
                         services.memory(),
                         services.traffic(),
                         services.clock());
-        journal.beforeSnapshot(this::appendAll);
+        this.pipelines =
+                new PipelineDriver(journal, partition, pipelineServices, groups.leader::tripped);
+        this.machines = List.of(groups, pipelines);
+        this.leadership =
+                new ConsumerLeadership(
+                        machines, journal, givenUp, partition, services.leaders(), this::isLeading);
+        journal.open(machines);
         partition.attach(this);
     }
 
-    private void appendAll() {
-        leader.appendAll();
-        if (pipelines != null) {
-            pipelines.appendAll();
-        }
-    }
-
-    private void deserted(ObjectId group) {
-        pump.forget(group);
-    }
-
-    /** Carries out the effects of the machine. */
-    private final class Effects implements LeadingMachine.Performer {
-        @Override
-        public void handedOut(ConsumerEffect.Deliver delivery) {
-            channels.handedOut(delivery);
-        }
-
-        @Override
-        public void perform(ConsumerEffect effect, List<StoredBatch> batches, ConsumerReply reply) {
-            switch (effect) {
-                case ConsumerEffect.Deliver deliver -> channels.push(deliver, batches);
-                case ConsumerEffect.SettleReply answer -> reply.settled(answer.results());
-                case ConsumerEffect.Reply answer -> reply.outcome(answer.outcome());
-                case ConsumerEffect.PublishDeadLetter letter -> deadLetters.publish(letter);
-                case ConsumerEffect.Skipped skipped ->
-                        directory.skipped(partition.place(), skipped);
-                case ConsumerEffect.CommitApplied commit ->
-                        participant.applied(commit.transaction());
-                case ConsumerEffect.Barrier _ -> {}
-                case ConsumerEffect.LanesMoved moved ->
-                        leader.step(
-                                new ConsumerInput.LanesCommitted(
-                                        moved.group(), moved.promotions()));
-                case ConsumerEffect.CreditChanged change -> channels.changeCredit(change);
-                case ConsumerEffect.EpochStarted epoch -> pump.forget(epoch.group());
-                case ConsumerEffect.MemberDismissed dismissed ->
-                        channels.dismiss(dismissed.member());
-            }
-        }
-
-        @Override
-        public void handOut() {
-            channels.passCreditOn();
-            pump.run();
-        }
-
-        @Override
-        public void failed() {
-            endServing(StopReason.DEFECT);
-        }
+    private void failed() {
+        leadership.endTerm(StopReason.DEFECT);
     }
 
     // ------------------------------------------------------------------ news of the logs
 
     @Override
     public void advanced(long committedEnd, long lowMark) {
-        if (!leader.isLeading()) {
-            lead();
-            return;
-        }
-        if (partition.isServing() && partition.log().term() != seenTerm) {
-            resume();
-        }
-        if (lowMark > seenLowMark) {
-            seenLowMark = lowMark;
-            leader.step(new ConsumerInput.LogTrimmed(lowMark));
-        }
-        if (committedEnd > seenEnd) {
-            seenEnd = committedEnd;
-            leader.step(new ConsumerInput.LogAdvanced(committedEnd));
-        }
-        leader.queueFlush();
-        if (pipelines != null) {
-            pipelines.queueFlush();
-        }
-    }
-
-    private void resume() {
-        seenTerm = partition.log().term();
-        participant.resume();
+        leadership.partitionAdvanced(committedEnd, lowMark);
     }
 
     @Override
     public void decided(Intent intent) {
-        participant.decided(intent);
+        groups.participant.decided(intent);
     }
 
     /** Takes the locks and decisions of a transaction controller. */
     public void received(TransactionMessage message) {
-        participant.received(message);
+        groups.participant.received(message);
     }
 
     /** The number of transactions that have held locks for more than a minute. Thread-safe. */
     public int overdue() {
-        return participant.overdue();
+        return groups.participant.overdue();
     }
 
     @Override
     public void startServing(long term) {
-        logServes = true;
-        if (givenUp.reason() != null) {
-            givenUp.chosen();
-        }
-        lead();
+        leadership.logServes();
     }
 
     /**
-     * Queues the start of a term: the machine may need reads from disk, which only the shard's own
-     * thread does.
-     */
-    private void lead() {
-        if (!leadQueued && isToLead()) {
-            leadQueued = true;
-            shard.execute(this::leadNow);
-        }
-    }
-
-    private boolean isToLead() {
-        return !leader.isLeading()
-                && logServes
-                && partition.isServing()
-                && givenUp.reason() == null;
-    }
-
-    private void leadNow() {
-        leadQueued = false;
-        if (!isToLead()) {
-            return;
-        }
-        if (!journal.lead()) {
-            leadLater();
-            return;
-        }
-        seenEnd = partition.log().committedEnd();
-        seenLowMark = partition.log().lowMark();
-        ReadersAhead found = ReadersAhead.of(journal, seenEnd);
-        List<String> left = found.left(directory, partition);
-        if (!left.isEmpty()) {
-            ahead = found;
-            journal.deposed();
-            givenUp.untilDeleted(left);
-            return;
-        }
-        found.removeGroups(journal, pipelineServices.clock().wallMs());
-        if (leader.lead(seenLowMark, seenEnd)) {
-            configure();
-            if (leader.isLeading()) {
-                resume();
-            }
-        }
-    }
-
-    private void leadLater() {
-        if (givenUp.reason() == null) {
-            leadQueued = true;
-            shard.schedule(journal.isDamaged() ? REPAIR_RETRY_MS : RETRY_MS, this::leadNow);
-        }
-    }
-
-    /**
-     * Brings groups and pipelines in line with the schema. Called on every schema change of this
-     * stream.
+     * Brings the machines in line with the schema. Called on every schema change of this stream.
      */
     public void configure() {
-        if (ahead != null && ahead.left(directory, partition).isEmpty()) {
-            ahead = null;
-            givenUp.deleted();
-            lead();
-        }
-        if (!leader.isLeading()) {
-            return;
-        }
-        for (ObjectId known : machine().groups()) {
-            if (!directory.exists(known)) {
-                leader.step(new ConsumerInput.DeleteGroup(known));
-            }
-        }
-        directory.groupsOf(
-                partition,
-                machine().groups(),
-                input -> {
-                    // The lookup of a start offset takes time; meanwhile the group may have been
-                    // deleted.
-                    if (!(input instanceof ConsumerInput.GroupConfigured group)
-                            || directory.exists(group.group())) {
-                        leader.step(input);
-                    }
-                });
-        configurePipelines();
-    }
-
-    private void configurePipelines() {
-        if (pipelines == null && leader.isLeading() && PipelineTerm.isNeeded(journal, partition)) {
-            try {
-                pipelines = new PipelineTerm(journal, partition, pipelineServices, leader::tripped);
-            } catch (InvariantViolation e) {
-                leader.tripped(e);
-            }
-        }
-        if (pipelines != null) {
-            pipelines.configure();
-        }
+        leadership.configure();
     }
 
     @Override
@@ -339,9 +122,8 @@ public final class ConsumerController implements LogListener, PartitionListener 
     @Override
     public void committed(long end) {
         journal.committed(end);
-        leader.committed(end);
-        if (pipelines != null) {
-            pipelines.committed(end);
+        for (LogMachine machine : machines) {
+            machine.committed(end);
         }
     }
 
@@ -369,30 +151,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
 
     @Override
     public void stopServing(long term, StopReason reason) {
-        logServes = false;
-        givenUp.logStopped(reason);
-        endServing(reason);
-    }
-
-    private void endServing(StopReason reason) {
-        leader.depose();
-        deadLetters.stop();
-        oldestWritten.clear();
-        pump.clear();
-        Failure failure =
-                reason == StopReason.SHUTDOWN
-                        ? Failures.of(
-                                ErrorCode.SHUTTING_DOWN,
-                                partition.place() + ": this node is going down")
-                        : hints.notLeader(
-                                partition.log().group(),
-                                partition.place() + ": this node no longer leads it");
-        channels.failAll(failure);
-        PipelineTerm ended = pipelines;
-        pipelines = null;
-        if (ended != null) {
-            ended.end(failure);
-        }
+        leadership.logStopped(reason);
     }
 
     /** Stops for good, as the partition is deleted or the node stops. */
@@ -410,12 +169,12 @@ public final class ConsumerController implements LogListener, PartitionListener 
     }
 
     public boolean isLeading() {
-        return leader.isLeading();
+        return groups.leader.isLeading();
     }
 
     /** Why a request cannot be served now, and where to go. Nothing was done. Any thread. */
     public Failure notLeading() {
-        return leader.notLeading();
+        return groups.leader.notLeading();
     }
 
     /**
@@ -423,16 +182,33 @@ public final class ConsumerController implements LogListener, PartitionListener 
      * pipeline.
      */
     public @Nullable PipelineTerm pipelines() {
-        return pipelines;
+        return pipelines.term();
+    }
+
+    /** Counts the unfinished work of all machines. Returns nothing unless this replica leads. */
+    public List<ObjectBacklog> backlog() {
+        return isLeading()
+                ? machines.stream().flatMap(machine -> machine.backlog().stream()).toList()
+                : List.of();
+    }
+
+    /**
+     * Names the readers that still needed trimmed records. Must run in the turn of the trim, before
+     * the controller hears of the new low mark.
+     */
+    public List<String> trimWarnings(long lowMark) {
+        return machines.stream()
+                .flatMap(machine -> machine.trimWarnings(lowMark).stream())
+                .toList();
     }
 
     public ChannelTable channels() {
-        return channels;
+        return groups.channels;
     }
 
     /** The machine, for reading only. */
     public ConsumerMachine machine() {
-        return journal.machine();
+        return groups.leader.machine();
     }
 
     public StreamController partition() {
@@ -445,25 +221,19 @@ public final class ConsumerController implements LogListener, PartitionListener 
 
     /** The system's clock has jumped: the timers for delays are set anew. Any thread. */
     public void clockJumped() {
-        log.shard()
-                .execute(() -> {
-                    leader.queueFlush();
-                    if (pipelines != null) {
-                        pipelines.queueFlush();
-                    }
-                });
+        log.shard().execute(() -> machines.forEach(LogMachine::queueFlush));
     }
 
     LeadingMachine leader() {
-        return leader;
+        return groups.leader;
     }
 
     OldestWritten oldestWritten() {
-        return oldestWritten;
+        return groups.oldestWritten;
     }
 
     /** Why the group's dead letters cannot be copied now, or null if they can. */
     @Nullable Failure deadLetterProblem(ObjectId group) {
-        return deadLetters.problem(group);
+        return groups.deadLetters.problem(group);
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.MachineDeadline;
@@ -41,7 +42,7 @@ final class LeadingMachine {
     /** From this feature level on, attempts count when messages are taken. */
     private static final int TAKES_LEVEL = 2;
 
-    private final ConsumerJournal journal;
+    private final StoredGroups stored;
     private final GivenUpGroups givenUp;
     private final StreamController partition;
     private final ReplicaLog log;
@@ -77,11 +78,12 @@ final class LeadingMachine {
 
     LeadingMachine(
             ConsumerJournal journal,
+            StoredGroups stored,
             GivenUpGroups givenUp,
             StreamController partition,
             ConsumerServices services,
             Performer performer) {
-        this.journal = journal;
+        this.stored = stored;
         this.givenUp = givenUp;
         this.partition = partition;
         this.log = journal.log();
@@ -89,7 +91,7 @@ final class LeadingMachine {
         this.clock = services.clock();
         this.featureLevel = services.logs()::featureLevel;
         this.performer = performer;
-        this.entries = new UnwrittenEntries(journal, shard, clock, this::queueFlush);
+        this.entries = new UnwrittenEntries(journal, stored, shard, clock, this::queueFlush);
         this.deadline = new MachineDeadline(shard, clock, this::due);
     }
 
@@ -99,10 +101,9 @@ final class LeadingMachine {
     boolean lead(long lowMark, long committedEnd) {
         ConsumerStep first;
         try {
-            first = journal.machine().lead(log.term(), lowMark, committedEnd, clock.millis());
+            first = stored.machine().lead(log.term(), lowMark, committedEnd, clock.millis());
         } catch (InvariantViolation | IllegalArgumentException e) {
             // Possible after a forced recovery from a replica that lacked committed records.
-            journal.deposed();
             givenUp.because(StopReason.LOG_LOST, e);
             return false;
         }
@@ -114,7 +115,6 @@ final class LeadingMachine {
     /** Ends the term: effects that are not performed by now never will be. */
     void depose() {
         leading = false;
-        journal.deposed();
         pending.clear();
         entries.clear();
         early.clear();
@@ -165,7 +165,7 @@ final class LeadingMachine {
         }
         ConsumerStep step;
         try {
-            step = journal.machine().step(input, clock.millis());
+            step = stored.machine().step(input, clock.millis());
         } catch (RuntimeException e) {
             tripped(e);
             reply.lost(Failures.of(ErrorCode.INTERNAL, partition.place() + ": " + e));
@@ -181,7 +181,7 @@ final class LeadingMachine {
     /** The next messages to read for a group, or null if there are none to hand out. */
     @Nullable DeliveryPlan plan(int maxRecords, HeadLimit limit) {
         try {
-            return journal.machine().plan(maxRecords, limit, clock.millis());
+            return stored.machine().plan(maxRecords, limit, clock.millis());
         } catch (RuntimeException e) {
             tripped(e);
             return null;
@@ -193,7 +193,7 @@ final class LeadingMachine {
         ConsumerStep step;
         try {
             step =
-                    journal.machine()
+                    stored.machine()
                             .deliver(plan, selection.records(), selection.readTo(), clock.millis());
         } catch (RuntimeException e) {
             selection.batches().forEach(batch -> batch.payload().release());
@@ -206,14 +206,14 @@ final class LeadingMachine {
 
     /** The messages of a plan could not be read: the machine plans them again. */
     void abandon(DeliveryPlan plan) {
-        journal.machine().abandon(plan);
+        stored.machine().abandon(plan);
     }
 
     /** Ends a plan by parking its offsets below {@code end}. */
     void park(DeliveryPlan plan, long end) {
         ConsumerStep step;
         try {
-            step = journal.machine().park(plan, end, clock.millis());
+            step = stored.machine().park(plan, end, clock.millis());
         } catch (RuntimeException e) {
             tripped(e);
             return;
@@ -225,8 +225,8 @@ final class LeadingMachine {
     boolean screen(DeliveryPlan plan, ScreenedBatches read) {
         ConsumerStep step;
         try {
-            journal.machine().wallAhead(clock.wallAheadMs());
-            step = journal.machine().screen(plan, read, clock.millis());
+            stored.machine().wallAhead(clock.wallAheadMs());
+            step = stored.machine().screen(plan, read, clock.millis());
         } catch (RuntimeException e) {
             tripped(e);
             return true;
@@ -240,7 +240,7 @@ final class LeadingMachine {
     /** The group's status, or null if the machine does not know the group or has failed. */
     @Nullable GroupStatus status(ObjectId group) {
         try {
-            return journal.machine().status(group);
+            return stored.machine().status(group);
         } catch (RuntimeException e) {
             tripped(e);
             return null;
@@ -259,7 +259,7 @@ final class LeadingMachine {
 
     /** For reading only. */
     ConsumerMachine machine() {
-        return journal.machine();
+        return stored.machine();
     }
 
     // ------------------------------------------------------------------ effects
@@ -349,8 +349,8 @@ final class LeadingMachine {
             flushQueued = false;
             return;
         }
-        journal.machine().countsTakes(featureLevel.getAsInt() >= TAKES_LEVEL);
-        journal.machine().wallAhead(clock.wallAheadMs());
+        stored.machine().countsTakes(featureLevel.getAsInt() >= TAKES_LEVEL);
+        stored.machine().wallAhead(clock.wallAheadMs());
         performer.handOut();
         // Inputs up to here are part of this flush; later ones may queue the next.
         flushQueued = false;
@@ -361,7 +361,7 @@ final class LeadingMachine {
             pending.gate(log.endOffset());
         }
         boolean _ = pending.committed(log.committedEnd());
-        deadline.set(journal.machine().nextDeadlineMs());
+        deadline.set(stored.machine().nextDeadlineMs());
     }
 
     /** Appends the entries that were held back. */
@@ -370,7 +370,7 @@ final class LeadingMachine {
     }
 
     private void due() {
-        journal.machine().wallAhead(clock.wallAheadMs());
+        stored.machine().wallAhead(clock.wallAheadMs());
         step(new ConsumerInput.TimePassed());
         queueFlush();
     }

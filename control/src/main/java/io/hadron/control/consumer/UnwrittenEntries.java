@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.stream.StreamClock;
@@ -19,6 +20,7 @@ final class UnwrittenEntries {
     private static final long HOLD_MS = 5;
 
     private final ConsumerJournal journal;
+    private final StoredGroups stored;
     private final Shard shard;
     private final StreamClock clock;
     private final Runnable flush;
@@ -29,8 +31,14 @@ final class UnwrittenEntries {
     /**
      * @param flush asks for {@link #write} at the end of a turn
      */
-    UnwrittenEntries(ConsumerJournal journal, Shard shard, StreamClock clock, Runnable flush) {
+    UnwrittenEntries(
+            ConsumerJournal journal,
+            StoredGroups stored,
+            Shard shard,
+            StreamClock clock,
+            Runnable flush) {
         this.journal = journal;
+        this.stored = stored;
         this.shard = shard;
         this.clock = clock;
         this.flush = flush;
@@ -85,9 +93,9 @@ final class UnwrittenEntries {
 
     /** Appends entries as one record, or as several in the same write if one would be too large. */
     private void record(List<ConsumerEntry> part) {
-        byte[] bytes = journal.machine().encode(part);
+        byte[] bytes = stored.machine().encode(part);
         if (bytes.length <= RECORD_BYTES || part.size() == 1) {
-            journal.append(bytes, clock.wallMs());
+            journal.append(stored, bytes, clock.wallMs());
         } else {
             record(part.subList(0, part.size() / 2));
             record(part.subList(part.size() / 2, part.size()));

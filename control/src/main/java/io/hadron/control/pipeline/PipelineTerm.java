@@ -1,5 +1,6 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
@@ -54,12 +55,8 @@ public final class PipelineTerm {
     private final SortedMap<ObjectId, StartPump> pumps = new TreeMap<>();
     private final Map<Worker, WorkerChannel> channels = new LinkedHashMap<>();
 
-    /** Tells whether the partition has, or has had, a pipeline. */
-    public static boolean isNeeded(PipelineLog journal, StreamController partition) {
-        return journal.pipelines().view().isUsed() || !defined(partition).isEmpty();
-    }
-
-    private static List<PipelineInfo> defined(StreamController partition) {
+    /** Returns the pipelines of the schema that read the partition. */
+    static List<PipelineInfo> defined(StreamController partition) {
         return partition.post().metadata().pipelines().stream()
                 .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
                 .toList();
@@ -71,14 +68,16 @@ public final class PipelineTerm {
      * @param onDefect receives an exception of the machine; the owner must then {@link #end} the
      *     term
      */
-    public PipelineTerm(
-            PipelineLog journal,
+    PipelineTerm(
+            ConsumerJournal journal,
+            StoredPipelines stored,
             StreamController partition,
             PipelineServices services,
             Consumer<RuntimeException> onDefect) {
         this.partition = partition;
-        this.writer = new PipelineWriter(journal, partition, services, onDefect, new Effects());
-        this.machine = journal.pipelines();
+        this.writer =
+                new PipelineWriter(journal, stored, partition, services, onDefect, new Effects());
+        this.machine = stored.machine();
         this.reports = new TaskReports(writer);
         this.outputs = new OutputSender(writer, reports::outputsPlaced);
         this.compactor = new LogCompactor(writer);
@@ -106,7 +105,7 @@ public final class PipelineTerm {
     // ------------------------------------------------------------------ schema
 
     /** Brings the pipelines in line with the schema. */
-    public void configure() {
+    void configure() {
         boolean _ =
                 writer.change(() -> {
                     for (ObjectId known : List.copyOf(writer.view.ids())) {
@@ -273,7 +272,7 @@ public final class PipelineTerm {
     }
 
     /** The log is committed up to here: sends the tasks, answers and outputs that waited for it. */
-    public void committed(long end) {
+    void committed(long end) {
         writer.committed(end);
         compactor.logGrew();
         if (writer.view.hasOutputs()) {
@@ -282,12 +281,12 @@ public final class PipelineTerm {
     }
 
     /** Appends the entries that were held back. */
-    public void appendAll() {
+    void appendAll() {
         writer.appendAll();
     }
 
     /** Ends the term. Workers look for the next leader. */
-    public void end(Failure why) {
+    void end(Failure why) {
         writer.end();
         reports.end();
         deadline.set(Long.MAX_VALUE);

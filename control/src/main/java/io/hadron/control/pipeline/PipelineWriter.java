@@ -1,5 +1,6 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.PendingEffects;
 import io.hadron.control.shard.Shard;
@@ -37,7 +38,8 @@ final class PipelineWriter {
     final ReplicaLog log;
     final Shard shard;
 
-    private final PipelineLog journal;
+    private final ConsumerJournal journal;
+    private final StoredPipelines stored;
     private final Consumer<RuntimeException> onDefect;
     private final PipelineMachine machine;
     private final OpenRecord open;
@@ -61,13 +63,15 @@ final class PipelineWriter {
 
     /** Lets the machine lead. */
     PipelineWriter(
-            PipelineLog journal,
+            ConsumerJournal journal,
+            StoredPipelines stored,
             StreamController partition,
             PipelineServices services,
             Consumer<RuntimeException> onDefect,
             Performer performer) {
         this.journal = journal;
-        this.machine = journal.pipelines();
+        this.stored = stored;
+        this.machine = stored.machine();
         this.partition = partition;
         this.services = services;
         this.log = journal.log();
@@ -174,7 +178,7 @@ final class PipelineWriter {
             long offset = log.endOffset();
             byte[] record = open.seal(offset);
             payloads.put(offset, ByteBuffer.wrap(record));
-            journal.appendRecord(record, nowMs());
+            journal.append(stored, record, nowMs());
             writtenEnd = log.endOffset();
         }
     }

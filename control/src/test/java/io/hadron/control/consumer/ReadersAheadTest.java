@@ -74,7 +74,7 @@ class ReadersAheadTest {
                                 "input: orders, start: first, stages: [{name: a}]"));
         try (PartitionBench bench = new PartitionBench(disk, 1, schema, HEAP)) {
             bench.produce(5, 10, AckLevel.MAJORITY, 0);
-            bench.until(() -> PartitionBacklog.of(bench.consumers).getFirst().getUnfinished() == 5);
+            bench.until(() -> bench.consumers.backlog().getFirst().getUnfinished() == 5);
             loseRecords(bench);
         }
         disk.crash(MemoryDisk.Crash.PROCESS, new Random(1));
@@ -85,7 +85,7 @@ class ReadersAheadTest {
         disk.crash(MemoryDisk.Crash.PROCESS, new Random(1));
         try (PartitionBench bench = new PartitionBench(disk, 3, Schemas.of(stream), HEAP)) {
             assertThat(bench.ask(bench.consumers::isLeading)).isTrue();
-            assertThat(bench.ask(() -> PartitionBacklog.of(bench.consumers))).isEmpty();
+            assertThat(bench.ask(() -> bench.consumers.backlog())).isEmpty();
         }
     }
 }

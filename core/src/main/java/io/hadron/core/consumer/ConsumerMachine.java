@@ -32,16 +32,14 @@ public final class ConsumerMachine {
     private boolean countsTakes;
     private long entriesSinceSnapshot;
     private long bytesSinceSnapshot;
-    private long snapshotBytes;
 
-    private ConsumerMachine(ConsumerState state, long snapshotBytes) {
+    private ConsumerMachine(ConsumerState state) {
         this.state = state;
-        this.snapshotBytes = snapshotBytes;
     }
 
     /** Creates a machine without any groups. */
     public static ConsumerMachine create() {
-        return new ConsumerMachine(new ConsumerState(), 0);
+        return new ConsumerMachine(new ConsumerState());
     }
 
     /**
@@ -50,7 +48,7 @@ public final class ConsumerMachine {
      * @throws MalformedConsumerDataException if this version cannot read the snapshot
      */
     public static ConsumerMachine restore(ByteBuffer snapshot) {
-        return new ConsumerMachine(SnapshotCodec.decode(snapshot), snapshot.remaining());
+        return new ConsumerMachine(SnapshotCodec.decode(snapshot));
     }
 
     /**
@@ -223,7 +221,7 @@ public final class ConsumerMachine {
 
     /**
      * Encodes the entries of one or more steps as one log record, in order, and counts them for
-     * {@link #snapshotDue}.
+     * {@link #bytesSinceSnapshot}.
      */
     public byte[] encode(List<ConsumerEntry> entries) {
         byte[] bytes = ConsumerEntryCodec.encode(entries);
@@ -234,30 +232,21 @@ public final class ConsumerMachine {
     /**
      * Returns the whole durable state after the last returned entry. The driver may store it once
      * that entry is committed, together with the entry's position in the log. Resets {@link
-     * #snapshotDue}.
+     * #bytesSinceSnapshot}.
      */
     public byte[] snapshot() {
         byte[] bytes = SnapshotCodec.encode(state);
         entriesSinceSnapshot = 0;
         bytesSinceSnapshot = 0;
-        snapshotBytes = bytes.length;
         return bytes;
     }
 
     /**
      * For tests: returns the same bytes as {@link #snapshot}, without resetting {@link
-     * #snapshotDue}.
+     * #bytesSinceSnapshot}.
      */
     byte[] peekSnapshot() {
         return SnapshotCodec.encode(state);
-    }
-
-    /**
-     * Whether the log records since the last snapshot are larger than {@code leastBytes} and than
-     * twice that snapshot.
-     */
-    public boolean snapshotDue(long leastBytes) {
-        return bytesSinceSnapshot > Math.max(leastBytes, 2 * snapshotBytes);
     }
 
     public long entriesSinceSnapshot() {

@@ -1,7 +1,6 @@
 package io.hadron.server.api;
 
 import io.hadron.control.consumer.ConsumerController;
-import io.hadron.control.consumer.PartitionBacklog;
 import io.hadron.control.node.Partitions;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.Backlog;
@@ -51,7 +50,7 @@ record Backlogs(
                     questions.add(
                             ShardCalls.ask(
                                     consumers.partition().shard(),
-                                    reply -> reply.answer(PartitionBacklog.of(consumers))));
+                                    reply -> reply.answer(consumers.backlog())));
                 }
             }
         }

@@ -5,7 +5,6 @@ import io.hadron.control.consumer.DelayedMessages;
 import io.hadron.control.consumer.Explanations;
 import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.consumer.GroupSeek;
-import io.hadron.control.consumer.TrimWarnings;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
@@ -15,7 +14,6 @@ import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
-import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.partition.Intent;
@@ -201,7 +199,7 @@ final class GroupAnswers {
         TrimResponse.Builder response = TrimResponse.newBuilder().setLowMark(mark);
         ConsumerController consumers = partitions.consumersOf(partition.log().group());
         if (mark > earlier && consumers != null && consumers.isLeading()) {
-            response.addAllWarnings(TrimWarnings.of(consumers, mark, this::nameOf));
+            response.addAllWarnings(consumers.trimWarnings(mark));
         }
         SortedMap<Long, Intent> open = partition.intents().open();
         if (!open.isEmpty() && open.firstKey() < wanted) {
@@ -212,11 +210,6 @@ final class GroupAnswers {
                             + " on stay, because a transaction is open there; repeat this when it has ended (hadron tx list)");
         }
         return response.build();
-    }
-
-    private String nameOf(ObjectId id) {
-        GroupInfo group = metadata.get().group(id);
-        return group == null ? id.toString() : group.name().toString();
     }
 
     // ------------------------------------------------------------------ parts

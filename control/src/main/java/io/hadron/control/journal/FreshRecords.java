@@ -1,4 +1,4 @@
-package io.hadron.control.consumer;
+package io.hadron.control.journal;
 
 import io.hadron.control.shard.StoredBatch;
 import java.util.ArrayDeque;

@@ -1,59 +1,51 @@
-package io.hadron.control.consumer;
+package io.hadron.control.journal;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.Shard;
-import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.MalformedConsumerDataException;
-import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.storage.StoreOp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored snapshot of a consumer machine, which replaces the log before it. The snapshot and its
- * end offset change in one write.
+ * The stored snapshot of the machines of a log, which replaces the log before it. The snapshot and
+ * its end offset change in one write.
  *
  * <p>Shard thread only.
  */
 final class ConsumerSnapshots {
     /**
-     * State keys: "ca" = applied end and number of chunks, "cs" + number = a chunk of the snapshot.
-     * With pipelines, "ca" also holds the number of their chunks, "cp" + number.
+     * State keys: "ca" = the applied end, and the number of chunks of each machine up to the last
+     * one that has any; "c" + the letter of a machine + number = a chunk.
      */
     private static final byte[] APPLIED = "ca".getBytes(StandardCharsets.US_ASCII);
 
-    private static final byte GROUPS = 's';
-    private static final byte PIPELINES = 'p';
     private static final int APPLIED_BYTES = 12;
     private static final int CHUNK_BYTES = ByteWriter.CHUNK_BYTES;
 
     private final ReplicaLog log;
     private final Shard shard;
-    private int chunksOnDisk;
-    private int pipelineChunksOnDisk;
+    private int[] chunksOnDisk = {};
     private long bytes;
     private long end;
-    private byte @Nullable [] taken;
-    private List<byte[]> takenPipelines = List.of();
-    private long takenNeededFrom;
-    private long takenEnd;
+    private @Nullable Taken taken;
 
     /** Snapshots that the disk does not hold yet. */
     private int unwritten;
 
-    /** The machines that share the log. */
-    record Machines(ConsumerMachine groups, PipelineMachine pipelines) {
-        static Machines create() {
-            return new Machines(ConsumerMachine.create(), PipelineMachine.create());
-        }
-    }
+    /**
+     * A snapshot that waits for the commit of the log up to its end. It has a part for each
+     * machine.
+     */
+    private record Taken(long end, long neededFrom, List<Part> parts) {}
+
+    private record Part(byte key, List<byte[]> chunks) {}
 
     ConsumerSnapshots(ReplicaLog log, Shard shard) {
         this.log = log;
@@ -69,45 +61,56 @@ final class ConsumerSnapshots {
     }
 
     /**
-     * The machines as of a stored snapshot.
+     * Restores empty machines from the stored snapshot, if there is one.
      *
      * @param onGrowth gets the heap that the state takes at least; it may throw to end the loading
      * @throws MalformedConsumerDataException if the snapshot is damaged
      */
-    Machines load(StoredState state, LongConsumer onGrowth) {
+    void load(List<StoredMachine> machines, StoredState state, LongConsumer onGrowth) {
         forget();
+        chunksOnDisk = new int[machines.size()];
+        bytes = 0;
         byte[] applied = state.get(APPLIED);
         if (applied == null) {
             if (log.lowMark() > 0) {
                 throw new MalformedConsumerDataException(
                         "the log begins at " + log.lowMark() + ", but there is no snapshot");
             }
-            chunksOnDisk = 0;
-            pipelineChunksOnDisk = 0;
-            bytes = 0;
             end = 0;
-            return Machines.create();
+            return;
         }
         if (applied.length < APPLIED_BYTES) {
             throw new MalformedConsumerDataException("the head of the snapshot is too short");
         }
         ByteBuffer header = ByteBuffer.wrap(applied);
         end = header.getLong();
-        chunksOnDisk = header.getInt();
-        pipelineChunksOnDisk = header.remaining() >= Integer.BYTES ? header.getInt() : 0;
-        // All chunks but the last are full, and state is larger in the heap than on disk.
-        long groupBytes = Math.max(0L, chunksOnDisk - 1) * CHUNK_BYTES;
-        long pipelineBytes = Math.max(0L, pipelineChunksOnDisk - 1) * CHUNK_BYTES;
-        bytes = groupBytes + pipelineBytes;
-        onGrowth.accept(3 * groupBytes + pipelineBytes * 3 / 2);
-        ByteBuffer groups = read(state, GROUPS, chunksOnDisk);
-        ByteBuffer pipelines = read(state, PIPELINES, pipelineChunksOnDisk);
-        bytes = (long) groups.remaining() + pipelines.remaining();
-        return new Machines(
-                ConsumerMachine.restore(groups),
-                pipelineChunksOnDisk == 0
-                        ? PipelineMachine.create()
-                        : PipelineMachine.restore(pipelines, onGrowth));
+        long leastHeap = 0;
+        for (int i = 0; i < machines.size() && header.remaining() >= Integer.BYTES; i++) {
+            chunksOnDisk[i] = header.getInt();
+            long full = Math.max(0L, chunksOnDisk[i] - 1) * CHUNK_BYTES; // all chunks but the last
+            bytes += full;
+            leastHeap += machines.get(i).leastHeapBytes(full);
+        }
+        onGrowth.accept(leastHeap);
+        restore(machines, state, onGrowth);
+    }
+
+    private void restore(List<StoredMachine> machines, StoredState state, LongConsumer onGrowth) {
+        List<ByteBuffer> parts = new ArrayList<>();
+        for (int i = 0; i < machines.size(); i++) {
+            parts.add(read(state, machines.get(i).snapshotKey(), chunksOnDisk[i]));
+        }
+        bytes = parts.stream().mapToLong(ByteBuffer::remaining).sum();
+        for (int i = 0; i < machines.size(); i++) {
+            if (isStored(i)) {
+                machines.get(i).restore(parts.get(i), onGrowth);
+            }
+        }
+    }
+
+    /** The first machine is in every snapshot. */
+    private boolean isStored(int machine) {
+        return machine == 0 || chunksOnDisk[machine] != 0;
     }
 
     private static ByteBuffer read(StoredState state, byte part, int chunks) {
@@ -124,12 +127,12 @@ final class ConsumerSnapshots {
     }
 
     /** Whether the log since the last snapshot takes long enough to replay for a new one. */
-    boolean isDue(Machines machines) {
-        long least = log.sizes().snapshotBytes();
-        return machines.pipelines.view().isUsed()
-                ? machines.groups.bytesSinceSnapshot() + machines.pipelines.weightSinceSnapshot()
-                        > Math.max(least, 2 * bytes)
-                : machines.groups.snapshotDue(least);
+    boolean isDue(List<StoredMachine> machines) {
+        long weight = 0;
+        for (StoredMachine machine : machines) {
+            weight += machine.weightSinceSnapshot();
+        }
+        return weight > Math.max(log.sizes().snapshotBytes(), 2 * bytes);
     }
 
     /** The size of the last snapshot. */
@@ -146,15 +149,20 @@ final class ConsumerSnapshots {
      * Keeps the machines' present state, to be stored once the log is committed up to the given
      * end.
      */
-    void take(Machines machines, long atEnd) {
-        if (taken == null) {
-            taken = machines.groups.snapshot();
-            takenPipelines =
-                    machines.pipelines.view().isUsed() ? machines.pipelines.snapshot() : List.of();
-            takenNeededFrom = machines.pipelines.neededFrom();
-            bytes = taken.length + takenPipelines.stream().mapToLong(chunk -> chunk.length).sum();
-            takenEnd = atEnd;
+    void take(List<StoredMachine> machines, long atEnd) {
+        if (taken != null) {
+            return;
         }
+        List<Part> parts = new ArrayList<>();
+        long neededFrom = atEnd;
+        bytes = 0;
+        for (StoredMachine machine : machines) {
+            List<byte[]> chunks = machine.snapshot();
+            parts.add(new Part(machine.snapshotKey(), chunks));
+            neededFrom = Math.min(neededFrom, machine.neededFrom());
+            bytes += chunks.stream().mapToLong(chunk -> chunk.length).sum();
+        }
+        taken = new Taken(atEnd, neededFrom, parts);
     }
 
     /** Drops a snapshot that was taken but not stored: the log may lose its records. */
@@ -164,36 +172,32 @@ final class ConsumerSnapshots {
 
     /**
      * Stores the kept snapshot if its records are committed, and drops the log before it, except
-     * the records whose payloads pipelines need.
+     * the records that a machine still needs.
      */
     void committed(long committedEnd) {
-        byte[] state = taken;
-        if (state == null || committedEnd < takenEnd) {
+        Taken snapshot = taken;
+        if (snapshot == null || committedEnd < snapshot.end) {
             return;
         }
         taken = null;
-        chunksOnDisk = write(GROUPS, split(state), chunksOnDisk);
-        pipelineChunksOnDisk = write(PIPELINES, takenPipelines, pipelineChunksOnDisk);
-        takenPipelines = List.of();
-        ByteBuffer head =
-                ByteBuffer.allocate(APPLIED_BYTES + Integer.BYTES)
-                        .putLong(takenEnd)
-                        .putInt(chunksOnDisk)
-                        .putInt(pipelineChunksOnDisk);
-        byte[] applied =
-                Arrays.copyOf(
-                        head.array(), pipelineChunksOnDisk == 0 ? APPLIED_BYTES : head.capacity());
+        for (int i = 0; i < chunksOnDisk.length; i++) {
+            Part part = snapshot.parts.get(i);
+            chunksOnDisk[i] = write(part.key, part.chunks, chunksOnDisk[i]);
+        }
         unwritten++;
-        shard.write(new StoreOp.PutState(log.group(), APPLIED, applied), () -> unwritten--);
-        log.trim(Math.min(takenEnd, takenNeededFrom));
+        shard.write(
+                new StoreOp.PutState(log.group(), APPLIED, head(snapshot.end)), () -> unwritten--);
+        log.trim(snapshot.neededFrom);
     }
 
-    private static List<byte[]> split(byte[] state) {
-        List<byte[]> chunks = new ArrayList<>();
-        for (int from = 0; from < state.length; from += CHUNK_BYTES) {
-            chunks.add(Arrays.copyOfRange(state, from, Math.min(state.length, from + CHUNK_BYTES)));
+    private byte[] head(long atEnd) {
+        int count = chunksOnDisk.length;
+        while (!isStored(count - 1)) {
+            count--;
         }
-        return chunks;
+        ByteBuffer head = ByteBuffer.allocate(Long.BYTES + count * Integer.BYTES).putLong(atEnd);
+        head.asIntBuffer().put(chunksOnDisk, 0, count);
+        return head.array();
     }
 
     /** Replaces the chunks of one part. Returns their new number. */

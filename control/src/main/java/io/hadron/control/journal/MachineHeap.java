@@ -1,15 +1,13 @@
-package io.hadron.control.consumer;
+package io.hadron.control.journal;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.HeapAccount.Use;
 import io.hadron.control.shard.HeapOverfilledException;
-import io.hadron.core.model.ObjectId;
-import io.hadron.core.pipeline.PipelineView;
 import io.hadron.storage.LogBounds;
-import java.util.Objects;
+import java.util.List;
 
-/** Counts the heap of the groups and pipelines of one replica. Shard thread only. */
+/** Counts the heap of the machines of one replica. Shard thread only. */
 final class MachineHeap {
     /** Stored state takes up to this many times its size in the heap. */
     private static final int UNPACKED = 6;
@@ -31,24 +29,23 @@ final class MachineHeap {
         this.share = account.open(log.group());
     }
 
-    void count(ConsumerSnapshots.Machines machines) {
-        long open = 0;
-        for (ObjectId id : machines.groups().groups()) {
-            open += Objects.requireNonNull(machines.groups().report(id)).heapBytes();
-        }
-        long held = open / 3 * 2; // the rest is for snapshots
+    void count(List<StoredMachine> machines) {
+        long held = 0;
+        long reserved = 0;
         long history = 0;
-        for (ObjectId id : machines.pipelines().view().ids()) {
-            PipelineView view = Objects.requireNonNull(machines.pipelines().view().pipeline(id));
-            open += view.openBytes();
-            held += view.heldBytes();
-            history += view.historyBytes();
+        int count = 0;
+        for (StoredMachine machine : machines) {
+            StoredMachine.Heap heap = machine.heap();
+            held += heap.held();
+            reserved += heap.reserved();
+            history += heap.history();
+            count += heap.pipelines();
         }
         share.set(Use.BACKLOG, held);
-        share.set(Use.RESERVED, open - held);
+        share.set(Use.RESERVED, reserved);
         share.set(Use.HISTORY, history);
         share.set(Use.CACHE, 0);
-        countPipelines(closed ? 0 : machines.pipelines().view().ids().size());
+        countPipelines(closed ? 0 : count);
     }
 
     private void countPipelines(int count) {
@@ -66,7 +63,7 @@ final class MachineHeap {
     }
 
     /** Counts the machines of a snapshot, or throws {@link HeapOverfilledException}. */
-    void loaded(ConsumerSnapshots.Machines machines) {
+    void loaded(List<StoredMachine> machines) {
         count(machines);
         requireRoom(snapshots.end());
     }
@@ -75,7 +72,7 @@ final class MachineHeap {
      * Counts machines that have replayed the log up to an offset, or throws {@link
      * HeapOverfilledException}.
      */
-    void replayed(ConsumerSnapshots.Machines machines, long applied) {
+    void replayed(List<StoredMachine> machines, long applied) {
         long before = share.bytes();
         count(machines);
         if (share.bytes() > before) {

@@ -1,27 +1,25 @@
-package io.hadron.control.consumer;
+package io.hadron.control.journal;
 
 import io.hadron.control.log.LogReader;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
-import io.hadron.control.pipeline.PipelineLog;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.shard.HeapOverfilledException;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
-import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.MalformedConsumerDataException;
-import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.BatchBuilder;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machines of the consumer groups and pipelines of a partition, and their log. A follower's
+ * The log of a consumer controller, and the state of the machines that share it. A follower's
  * machine replays committed records, so it is ready to lead. A leader's machine runs ahead of its
  * log, so it is rebuilt from disk when the term ends.
  *
@@ -29,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shard thread only.
  */
-final class ConsumerJournal implements PipelineLog {
+public final class ConsumerJournal {
     /**
      * Delay after a term. No client needs the machine then, so many groups can take turns with the
      * disk.
@@ -47,8 +45,9 @@ final class ConsumerJournal implements PipelineLog {
     private final MachineHeap heap;
     private final OnLost onLost;
     private final FreshRecords fresh = new FreshRecords();
-    private ConsumerSnapshots.Machines machines;
-    private Runnable beforeSnapshot = () -> {};
+    private final List<LogMachine> drivers = new ArrayList<>();
+    private final List<StoredMachine> machines = new ArrayList<>();
+    private final SharedRecords records = new SharedRecords(machines);
 
     /** The machine has replayed all records below this offset. Not maintained while it leads. */
     private long applied;
@@ -66,19 +65,33 @@ final class ConsumerJournal implements PipelineLog {
 
     /** Hears, once, that the machine cannot follow its log. */
     @FunctionalInterface
-    interface OnLost {
+    public interface OnLost {
         void lost(StopReason reason, @Nullable RuntimeException why);
     }
 
-    /** Loads snapshot and log from disk. Blocks: only while the group is being opened. */
-    ConsumerJournal(ReplicaLog log, Shard shard, LogReader reader, OnLost onLost) {
+    public ConsumerJournal(ReplicaLog log, Shard shard, LogReader reader, OnLost onLost) {
         this.log = log;
         this.shard = shard;
         this.reader = reader;
         this.onLost = onLost;
         this.snapshots = new ConsumerSnapshots(log, shard);
         this.heap = new MachineHeap(log, snapshots, reader.heap());
-        this.machines = ConsumerSnapshots.Machines.create();
+    }
+
+    /** Returns the end of the stored snapshot. All records below are committed. */
+    public static long snapshotEnd(StoredState state) {
+        return ConsumerSnapshots.end(state);
+    }
+
+    /**
+     * Loads the snapshot from disk. Blocks: only while the group is being opened.
+     *
+     * @param sharing the order is part of the snapshot's format, so a new machine goes to the end
+     */
+    public void open(List<LogMachine> sharing) {
+        Invariant.check(drivers.isEmpty(), "open() called twice");
+        drivers.addAll(sharing);
+        sharing.forEach(machine -> machines.add(machine.stored()));
         try {
             rebuild(StoredState.onDisk(shard.store(), log.group()));
         } catch (MalformedConsumerDataException e) {
@@ -86,43 +99,25 @@ final class ConsumerJournal implements PipelineLog {
         }
     }
 
-    @Override
     public ReplicaLog log() {
         return log;
-    }
-
-    ConsumerMachine machine() {
-        return machines.groups();
-    }
-
-    @Override
-    public PipelineMachine pipelines() {
-        return machines.pipelines();
-    }
-
-    /**
-     * Sets the action that appends the unwritten entries of both machines, which a leader's
-     * snapshot would otherwise be ahead of.
-     */
-    void beforeSnapshot(Runnable writeAll) {
-        beforeSnapshot = writeAll;
     }
 
     // ------------------------------------------------------------------ following
 
     /** The log has grown by a batch from the leader. */
-    void replicated(StoredBatch batch) {
+    public void replicated(StoredBatch batch) {
         if (!lost) {
             fresh.add(batch);
         }
     }
 
-    void cut(long newEnd) {
+    public void cut(long newEnd) {
         fresh.cut(newEnd);
     }
 
     /** Another replica's log and state have replaced those of this one. */
-    void replaced(StoredState state) {
+    public void replaced(StoredState state) {
         fresh.clear();
         if (!lost) {
             tryRebuild(state);
@@ -151,20 +146,23 @@ final class ConsumerJournal implements PipelineLog {
 
     private void rebuild(StoredState state) {
         stale = false;
-        machines = ConsumerSnapshots.Machines.create(); // the heap may not hold the state twice
+        machines.forEach(StoredMachine::clear); // the heap may not hold the state twice
         heap.count(machines);
         try {
-            machines = snapshots.load(state, heap::loading);
+            snapshots.load(machines, state, heap::loading);
             applied = snapshots.end();
             heap.loaded(machines);
         } catch (HeapOverfilledException _) {
             unload();
+        } catch (MalformedConsumerDataException e) {
+            machines.forEach(StoredMachine::clear);
+            throw e;
         }
     }
 
     /** Frees the heap, so that the rest of the node goes on. The stored state stays as it is. */
     private void unload() {
-        machines = ConsumerSnapshots.Machines.create();
+        machines.forEach(StoredMachine::clear);
         lose(StopReason.TOO_LARGE, null);
     }
 
@@ -178,7 +176,7 @@ final class ConsumerJournal implements PipelineLog {
     }
 
     /** All records below the end are committed. */
-    void committed(long end) {
+    public void committed(long end) {
         if (leading) {
             snapshots.committed(end);
         } else if (applied >= end || fresh.from(applied) != null) {
@@ -234,7 +232,7 @@ final class ConsumerJournal implements PipelineLog {
     /** False if the batch contradicts the machine's state. */
     private boolean replay(StoredBatch batch) {
         try {
-            RecordReader.replay(batch, machines);
+            records.replay(batch);
         } catch (RuntimeException e) { // bad records must stop this machine only, not the shard
             lose(StopReason.CONTRADICTED, e);
             return false;
@@ -287,7 +285,7 @@ final class ConsumerJournal implements PipelineLog {
      * Brings the machine up to the end of the log, which the new leader commits as a whole. False
      * if the log cannot be read yet: retry a little later.
      */
-    boolean lead() {
+    public boolean lead() {
         Invariant.check(!leading, "a consumer controller leads once per term");
         if (stale && !tryRebuild()) {
             return false;
@@ -311,7 +309,7 @@ final class ConsumerJournal implements PipelineLog {
     }
 
     /** Whether the log is damaged and awaits its repair. */
-    boolean isDamaged() {
+    public boolean isDamaged() {
         return damaged;
     }
 
@@ -319,7 +317,7 @@ final class ConsumerJournal implements PipelineLog {
      * Ends the term. The machine may hold entries that the log will never contain, so it is
      * rebuilt.
      */
-    void deposed() {
+    public void deposed() {
         if (!leading) {
             return;
         }
@@ -345,30 +343,26 @@ final class ConsumerJournal implements PipelineLog {
                 });
     }
 
-    /** Appends a record of consumer groups. */
-    void append(byte[] record, long timestampMs) {
-        machines.pipelines().passed(record.length);
-        heap.count(machines);
-        appendRecord(record, timestampMs);
-    }
-
-    @Override
-    public void appendRecord(byte[] record, long timestampMs) {
+    /** Appends a record that its machine has applied already. */
+    public void append(StoredMachine owner, byte[] record, long timestampMs) {
+        records.passed(owner, record.length);
         ByteBuffer batch = BatchBuilder.single(timestampMs, null, record, List.of());
         log.append(new HeapPayload(batch), 1, () -> {});
     }
 
-    /** Takes a leader's snapshot. It is stored once all records appended so far are committed. */
-    @Override
+    /**
+     * Counts a leader's heap, and may take a snapshot. That is stored once all records appended so
+     * far are committed.
+     */
     public void takeSnapshotIfDue() {
         heap.count(machines);
         if (snapshots.isDue(machines)) {
-            beforeSnapshot.run();
+            drivers.forEach(LogMachine::appendAll);
             snapshots.take(machines, log.endOffset());
         }
     }
 
-    void close() {
+    public void close() {
         closed = true;
         heap.close();
         fresh.clear();

@@ -1,0 +1,196 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.journal.ConsumerJournal;
+import io.hadron.control.journal.LogMachine;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.LeaderHints;
+import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.replication.StopReason;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Begins and ends the terms of the machines of a consumer controller. They lead once their log and
+ * their partition both serve. Shard thread only.
+ */
+final class ConsumerLeadership {
+    private static final long RETRY_MS = 5;
+    private static final long REPAIR_RETRY_MS = 1_000;
+
+    private final List<LogMachine> machines;
+    private final ConsumerJournal journal;
+    private final GivenUpGroups givenUp;
+    private final StreamController partition;
+    private final Shard shard;
+    private final LeaderHints hints;
+    private final BooleanSupplier leading;
+
+    /** The readers that keep this replica from leading. */
+    private List<ReaderAhead> ahead = List.of();
+
+    private boolean leadQueued;
+    private boolean logServes;
+    private long seenTerm = -1;
+
+    /**
+     * An object that has read beyond the end of its partition, as after a forced recovery. It would
+     * take new records for finished, so it must be deleted.
+     */
+    private record ReaderAhead(LogMachine machine, ObjectId id) {}
+
+    /**
+     * @param leading true within a term, until a machine fails
+     */
+    ConsumerLeadership(
+            List<LogMachine> machines,
+            ConsumerJournal journal,
+            GivenUpGroups givenUp,
+            StreamController partition,
+            LeaderHints hints,
+            BooleanSupplier leading) {
+        this.machines = machines;
+        this.journal = journal;
+        this.givenUp = givenUp;
+        this.partition = partition;
+        this.shard = partition.shard();
+        this.hints = hints;
+        this.leading = leading;
+    }
+
+    void logServes() {
+        logServes = true;
+        if (givenUp.reason() != null) {
+            givenUp.chosen();
+        }
+        lead();
+    }
+
+    /**
+     * Queues the start of a term: the machine may need reads from disk, which only the shard's own
+     * thread does.
+     */
+    private void lead() {
+        if (!leadQueued && isToLead()) {
+            leadQueued = true;
+            shard.execute(this::leadNow);
+        }
+    }
+
+    private boolean isToLead() {
+        return !leading.getAsBoolean()
+                && logServes
+                && partition.isServing()
+                && givenUp.reason() == null;
+    }
+
+    private void leadNow() {
+        leadQueued = false;
+        if (!isToLead()) {
+            return;
+        }
+        if (!journal.lead()) {
+            leadLater();
+            return;
+        }
+        long end = partition.log().committedEnd();
+        long lowMark = partition.log().lowMark();
+        if (stopsForReadersBeyond(end)) {
+            return;
+        }
+        for (LogMachine machine : machines) {
+            if (!machine.lead(lowMark, end)) {
+                endTerm(StopReason.LOG_LOST);
+                return;
+            }
+        }
+        configure();
+        if (leading.getAsBoolean()) {
+            resume();
+        }
+    }
+
+    private void leadLater() {
+        if (givenUp.reason() == null) {
+            leadQueued = true;
+            shard.schedule(journal.isDamaged() ? REPAIR_RETRY_MS : RETRY_MS, this::leadNow);
+        }
+    }
+
+    private boolean stopsForReadersBeyond(long end) {
+        List<ReaderAhead> found = new ArrayList<>();
+        for (LogMachine machine : machines) {
+            machine.readersBeyond(end).forEach(id -> found.add(new ReaderAhead(machine, id)));
+        }
+        List<String> names = namesOfExisting(found);
+        if (names.isEmpty()) {
+            return false;
+        }
+        ahead = found;
+        journal.deposed();
+        givenUp.untilDeleted(names);
+        return true;
+    }
+
+    private static List<String> namesOfExisting(List<ReaderAhead> readers) {
+        return readers.stream()
+                .map(reader -> reader.machine.describe(reader.id))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    void configure() {
+        if (!ahead.isEmpty() && namesOfExisting(ahead).isEmpty()) {
+            ahead = List.of();
+            givenUp.deleted();
+            lead();
+        }
+        for (LogMachine machine : machines) {
+            if (leading.getAsBoolean()) {
+                machine.configure();
+            }
+        }
+    }
+
+    void partitionAdvanced(long committedEnd, long lowMark) {
+        if (!leading.getAsBoolean()) {
+            lead();
+            return;
+        }
+        if (partition.isServing() && partition.log().term() != seenTerm) {
+            resume();
+        }
+        for (LogMachine machine : machines) {
+            machine.advanced(committedEnd, lowMark);
+        }
+    }
+
+    private void resume() {
+        seenTerm = partition.log().term();
+        machines.forEach(LogMachine::resume);
+    }
+
+    void logStopped(StopReason reason) {
+        logServes = false;
+        givenUp.logStopped(reason);
+        endTerm(reason);
+    }
+
+    void endTerm(StopReason reason) {
+        journal.deposed();
+        Failure failure =
+                reason == StopReason.SHUTDOWN
+                        ? Failures.of(
+                                ErrorCode.SHUTTING_DOWN,
+                                partition.place() + ": this node is going down")
+                        : hints.notLeader(
+                                partition.log().group(),
+                                partition.place() + ": this node no longer leads it");
+        machines.forEach(machine -> machine.end(failure));
+    }
+}

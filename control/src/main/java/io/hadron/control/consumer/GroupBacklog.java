@@ -1,0 +1,59 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.consumer.ConsumerMachine;
+import io.hadron.core.consumer.GroupReport;
+import io.hadron.core.consumer.GroupStatus;
+import io.hadron.core.model.ObjectId;
+import io.hadron.proto.wire.ObjectBacklog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Reports the unfinished work of the groups of a partition. Shard thread only. */
+record GroupBacklog(ConsumerMachine machine, StreamController partition) {
+    List<ObjectBacklog> count() {
+        List<ObjectBacklog> all = new ArrayList<>();
+        int index = partition.place().index();
+        for (ObjectId id : machine.groups()) {
+            GroupReport report = Objects.requireNonNull(machine.report(id));
+            GroupStatus status = Objects.requireNonNull(machine.status(id));
+            long hidden = partition.visible().hiddenFrom(report.head());
+            all.add(
+                    ObjectBacklog.newBuilder()
+                            .setObject(id.value())
+                            .addPartitions(index)
+                            .setPaused(status.paused())
+                            .setUnfinished(Math.max(0, status.progress().lag() - hidden))
+                            .setDelayed(report.delayedCount())
+                            .setLocked(report.lockedCount())
+                            .build());
+        }
+        return all;
+    }
+
+    List<String> trimWarnings(long lowMark, Function<ObjectId, String> groupName) {
+        List<String> warnings = new ArrayList<>();
+        String place = partition.place().toString();
+        for (ObjectId id : machine.groups()) {
+            GroupReport report = Objects.requireNonNull(machine.report(id));
+            GroupReport.Before before = report.before(lowMark);
+            long unread = Math.max(0, lowMark - report.head());
+            if (before.unfinished() + before.delayed() + unread > 0) {
+                warnings.add(
+                        place
+                                + ": the group "
+                                + groupName.apply(id)
+                                + " loses "
+                                + before.unfinished()
+                                + " unfinished messages, "
+                                + before.delayed()
+                                + " delayed messages, and "
+                                + unread
+                                + " offsets that it had not reached");
+            }
+        }
+        return warnings;
+    }
+}

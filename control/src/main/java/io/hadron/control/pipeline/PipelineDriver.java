@@ -1,0 +1,140 @@
+package io.hadron.control.pipeline;
+
+import io.hadron.control.journal.ConsumerJournal;
+import io.hadron.control.journal.LogMachine;
+import io.hadron.control.journal.StoredMachine;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.machine.InvariantViolation;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.pipeline.PipelinesView;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.ObjectBacklog;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pipelines of one replica. A leader makes its {@link PipelineTerm} only once the partition has
+ * had a pipeline. Shard thread only.
+ */
+public final class PipelineDriver implements LogMachine {
+    private final StoredPipelines stored = new StoredPipelines();
+    private final ConsumerJournal journal;
+    private final StreamController partition;
+    private final PipelineServices services;
+    private final Consumer<RuntimeException> onDefect;
+    private @Nullable PipelineTerm term;
+
+    /**
+     * @param onDefect receives an exception of the machine; the owner must then {@link #end} the
+     *     term
+     */
+    public PipelineDriver(
+            ConsumerJournal journal,
+            StreamController partition,
+            PipelineServices services,
+            Consumer<RuntimeException> onDefect) {
+        this.journal = journal;
+        this.partition = partition;
+        this.services = services;
+        this.onDefect = onDefect;
+    }
+
+    /** Returns null unless this replica leads and the partition has had a pipeline. */
+    public @Nullable PipelineTerm term() {
+        return term;
+    }
+
+    @Override
+    public StoredMachine stored() {
+        return stored;
+    }
+
+    @Override
+    public List<ObjectId> readersBeyond(long end) {
+        return view().ids().stream()
+                .filter(id -> Objects.requireNonNull(view().pipeline(id)).head() > end)
+                .toList();
+    }
+
+    @Override
+    public @Nullable String describe(ObjectId reader) {
+        PipelineInfo pipeline = partition.post().metadata().pipeline(reader);
+        return pipeline == null ? null : "the pipeline " + pipeline.name();
+    }
+
+    @Override
+    public boolean lead(long lowMark, long committedEnd) {
+        return true; // the schema decides whether a term is needed
+    }
+
+    @Override
+    public void configure() {
+        if (term == null && (view().isUsed() || !PipelineTerm.defined(partition).isEmpty())) {
+            try {
+                term = new PipelineTerm(journal, stored, partition, services, onDefect);
+            } catch (InvariantViolation e) {
+                onDefect.accept(e);
+            }
+        }
+        if (term != null) {
+            term.configure();
+        }
+    }
+
+    @Override
+    public void resume() {}
+
+    @Override
+    public void advanced(long committedEnd, long lowMark) {
+        queueFlush();
+    }
+
+    @Override
+    public void queueFlush() {
+        if (term != null) {
+            term.queueFlush();
+        }
+    }
+
+    @Override
+    public void appendAll() {
+        if (term != null) {
+            term.appendAll();
+        }
+    }
+
+    @Override
+    public void committed(long end) {
+        if (term != null) {
+            term.committed(end);
+        }
+    }
+
+    @Override
+    public void end(Failure why) {
+        PipelineTerm ended = term;
+        term = null;
+        if (ended != null) {
+            ended.end(why);
+        }
+    }
+
+    @Override
+    public List<ObjectBacklog> backlog() {
+        return new PipelineBacklog(view(), partition.place()).count();
+    }
+
+    @Override
+    public List<String> trimWarnings(long lowMark) {
+        return term == null
+                ? List.of()
+                : new PipelineBacklog(view(), partition.place()).trimWarnings(lowMark);
+    }
+
+    private PipelinesView view() {
+        return stored.machine().view();
+    }
+}
