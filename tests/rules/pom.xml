@@ -14,8 +14,6 @@
   <description>Walls, released names, and the pages that are made from the code</description>
 
   <properties>
-    <jar.skipIfEmpty>true</jar.skipIfEmpty>
-    <maven.install.skip>true</maven.install.skip>
     <test.forks>2</test.forks>
   </properties>
 
