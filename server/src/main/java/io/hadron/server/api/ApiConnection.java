@@ -149,6 +149,10 @@ public final class ApiConnection implements AutoCloseable {
                 : api.handlers.produce.judgeLarge(controlGroup, batchBytes);
     }
 
+    public boolean hasChannel(long channel) {
+        return channels.get(channel) != null;
+    }
+
     /** Changes the credit of a channel, if it is open. */
     public void grant(long channel, Credit credit) {
         Channels.Source source = channels.get(channel);

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -116,7 +117,13 @@ final class MetadataWatches {
             throw new RequestFailure(
                     ErrorCode.INVALID_REQUEST, "channel " + watcher.id() + " is open already");
         }
-        executor.execute(() -> open(watch));
+        executor.execute(() -> {
+            try {
+                open(watch);
+            } finally {
+                watch.answered.complete(true);
+            }
+        });
     }
 
     /** Answers with the stream's state, and begins to push its changes. */
@@ -136,9 +143,6 @@ final class MetadataWatches {
         }
         lock.lock();
         try {
-            if (watch.closed) {
-                return;
-            }
             // The other watchers must know the state that the new one gets, or they would miss a
             // change.
             MetadataView view = cluster.current();
@@ -235,7 +239,7 @@ final class MetadataWatches {
     private final class WatchChannel implements Channels.Source {
         private final String stream;
         private final ClientChannel<MetadataResponse, MetadataResponse> watcher;
-        private volatile boolean closed;
+        private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
 
         private WatchChannel(
                 String stream, ClientChannel<MetadataResponse, MetadataResponse> watcher) {
@@ -250,11 +254,13 @@ final class MetadataWatches {
 
         @Override
         public void close(boolean lost, Runnable then) {
-            closed = true;
-            executor.execute(() -> {
-                forget(stream, watcher);
-                then.run();
-            });
+            // The opening runs on another thread, and may not have added the watcher yet.
+            answered.thenRunAsync(
+                    () -> {
+                        forget(stream, watcher);
+                        then.run();
+                    },
+                    executor);
         }
     }
 }

@@ -274,7 +274,7 @@ final class FrameDispatch implements FrameSink {
     }
 
     private void closeChannel(long channel) {
-        if (channels.contains(channel)) {
+        if (channels.contains(channel) || context.handler().hasChannel(session, channel)) {
             guarded(() -> context.handler().closeChannel(session, channel));
         } else {
             session.fail(

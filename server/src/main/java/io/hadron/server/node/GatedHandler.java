@@ -74,6 +74,11 @@ final class GatedHandler implements RequestHandler {
     }
 
     @Override
+    public boolean hasChannel(Session session, long channel) {
+        return handler.hasChannel(session, channel);
+    }
+
+    @Override
     public void closeChannel(Session session, long channel) {
         handler.closeChannel(session, channel);
     }

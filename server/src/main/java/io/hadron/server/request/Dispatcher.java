@@ -118,6 +118,12 @@ public final class Dispatcher implements RequestHandler {
     }
 
     @Override
+    public boolean hasChannel(Session session, long channel) {
+        ApiConnection connection = connections.get(session.id());
+        return connection != null && connection.hasChannel(channel);
+    }
+
+    @Override
     public void closeChannel(Session session, long channel) {
         ApiConnection connection = connections.get(session.id());
         if (connection != null) {

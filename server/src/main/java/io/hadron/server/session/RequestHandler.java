@@ -27,6 +27,12 @@ public interface RequestHandler {
     /** A CREDIT frame on a channel of this session. */
     void credit(Session session, long channel, Credit credit);
 
+    /**
+     * Returns true if the channel is open. The network knows only the channels that count towards
+     * its limit.
+     */
+    boolean hasChannel(Session session, long channel);
+
     /** A CLOSE frame on a channel of this session. */
     void closeChannel(Session session, long channel);
 

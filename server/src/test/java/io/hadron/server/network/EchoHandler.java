@@ -77,6 +77,11 @@ final class EchoHandler implements RequestHandler {
     }
 
     @Override
+    public boolean hasChannel(Session session, long channel) {
+        return false;
+    }
+
+    @Override
     public void closeChannel(Session session, long channel) {
         session.respond(Method.CLOSE, channel, Closed.getDefaultInstance(), List.of());
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.fixtures.wire.WireClient;
+import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.PartitionInfo;
@@ -26,6 +28,32 @@ class MetadataWatchTest {
             "kind: Stream\nmetadata: {name: %s}\nspec: {partitions: %d}";
 
     @TempDir private Path data;
+
+    @Test
+    void aWatchThatIsClosedAtOnceIsAnsweredAndFreesItsChannel() throws Exception {
+        WatchRequest watch = WatchRequest.newBuilder().setStream("default/orders").build();
+        try (RealNode node = new RealNode(data).start();
+                HadronClient client = HadronClient.connect(node.url())) {
+            Streams.apply(client, STREAM.formatted("orders", 1));
+            try (WireClient wire = WireClient.greeted(node.port())) {
+                for (int round = 0; round < 20; round++) {
+                    wire.send(FrameKind.REQUEST, Method.WATCH_METADATA, 1, watch, new byte[0]);
+                    wire.send(FrameKind.CLOSE, null, 1, null, new byte[0]);
+                    assertResponse(wire, Method.WATCH_METADATA);
+                    assertResponse(wire, Method.CLOSE);
+                }
+            }
+        }
+    }
+
+    private static void assertResponse(WireClient wire, Method method) throws Exception {
+        WireClient.Frame frame = wire.read();
+        while (frame.kind() == FrameKind.PUSH) {
+            frame = wire.read();
+        }
+        assertThat(frame.kind()).isEqualTo(FrameKind.RESPONSE);
+        assertThat(Method.of(frame.head().method())).isEqualTo(method);
+    }
 
     @Test
     void whatChangesIsToldAndOnlyThat() throws Exception {
