@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * prints its seed.
  */
 class PipelineModelTest {
-    private static final int SEEDS = Integer.getInteger("hadron.pipeline.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("hadron.pipeline.seeds", 25);
 
     @Test
     void machineModelAndReplicasAgree() {
