@@ -126,7 +126,7 @@ final class ConsumerSnapshots {
         return ByteBuffer.wrap(ByteWriter.join(all));
     }
 
-    /** Whether the log since the last snapshot takes long enough to replay for a new one. */
+    /** True if the log since the last snapshot takes long enough to replay for a new one. */
     boolean isDue(List<StoredMachine> machines) {
         long weight = 0;
         for (StoredMachine machine : machines) {
@@ -212,7 +212,7 @@ final class ConsumerSnapshots {
         return chunks;
     }
 
-    /** Whether the newest snapshot can be loaded from disk. */
+    /** True if the newest snapshot can be loaded from disk. */
     boolean isWritten() {
         return unwritten == 0;
     }

@@ -30,7 +30,7 @@ final class RoleTransitions {
     private long durableFence;
 
     /**
-     * Whether the controller has designated a term since the process started. Until then no peer is
+     * True if the controller has designated a term since the process started. Until then no peer is
      * answered: a replica that has lost its disk must not support a term that the controller
      * started before it knew of the loss.
      */

@@ -156,7 +156,7 @@ final class TermQuorum {
     }
 
     /**
-     * Whether the set has no majority without its learners, so that the term could never be
+     * True if the set has no majority without its learners, so that the term could never be
      * established. In that case a learner may count as soon as it holds the term-start batch: a log
      * with this batch also contains all entries that earlier terms committed.
      */

@@ -45,7 +45,7 @@ final class StoreChanges {
     }
 
     /**
-     * Whether records may be acknowledged because of this change. Such a change is synced before it
+     * True if records may be acknowledged because of this change. Such a change is synced before it
      * takes effect. Otherwise, after a power cut, damage to its entry in the log would look like a
      * write that never finished, and the node would go on without a stream, or give out a producer
      * id twice.

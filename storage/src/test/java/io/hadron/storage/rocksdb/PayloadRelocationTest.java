@@ -78,7 +78,7 @@ class PayloadRelocationTest {
         assertThat(fixture.payloadFiles()).hasSizeGreaterThan(150);
     }
 
-    /** What may be dead at any time and is not worth it: 32 MiB. */
+    /** Up to 32 MiB of dead payloads are not worth a relocation. */
     private static final int MOST_FILES = (32 << 20) / FILE_BYTES + 5;
 
     @Test
@@ -205,7 +205,7 @@ class PayloadRelocationTest {
         }
     }
 
-    /** What the database points to, whatever the bounds of the log are. */
+    /** The payloads that the database points to, also outside the bounds of the log. */
     private static List<Relocation.MovedBatch> places(RocksStore store, long group)
             throws Exception {
         List<Relocation.MovedBatch> found = new ArrayList<>();

@@ -41,7 +41,7 @@ final class TopicDispatcher {
     private final AtomicLong skipped = new AtomicLong();
     private volatile @Nullable Thread handling;
 
-    /** Whether buffered messages are skipped. */
+    /** True if buffered messages are skipped. */
     private volatile boolean dropping;
 
     /** Handler's thread only. */

@@ -16,7 +16,7 @@ final class EnlistedMessages {
     private final TransactionPhase phase;
 
     /**
-     * Whether a {@link Repetition} settles the messages after a rollback, since it may need them
+     * True if a {@link Repetition} settles the messages after a rollback, since it may need them
      * again.
      */
     private final boolean repeated;

@@ -137,7 +137,7 @@ final class LeaderPlanner {
     }
 
     /**
-     * Whether another leader would make the stream more even, now or when that replica is in sync.
+     * True if another leader would make the stream more even, now or when that replica is in sync.
      */
     private boolean isStreamUneven(GroupPair pair) {
         return better(pair, node -> !inSync.hasFailed(pair.data(), node), Gain::evensStream)

@@ -122,7 +122,7 @@ public final class Broker {
         return partitions.log(group);
     }
 
-    /** Whether the replica has stopped until this process restarts. */
+    /** True if the replica has stopped until this process restarts. */
     public boolean hasGivenUp(long group) {
         return ending.contains(group) || partitions.hasGivenUp(group);
     }

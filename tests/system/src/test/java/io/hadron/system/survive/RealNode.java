@@ -176,7 +176,7 @@ final class RealNode implements AutoCloseable {
                 .orElse(-1);
     }
 
-    /** What it printed since its last start. */
+    /** The output of the node since its last start. */
     String log() {
         return process == null ? "" : process.log();
     }
