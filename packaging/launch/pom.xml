@@ -20,6 +20,7 @@
         <targetPath>io/hadron/launch</targetPath>
         <includes>
           <include>common.args</include>
+          <include>short-lived.args</include>
         </includes>
       </resource>
     </resources>

@@ -13,7 +13,7 @@ die() { say "hadron: $*"; exit 1; }
 
 case $ROOT in *:*) die "the folder $ROOT has a colon in its name, at which Java splits its class path: rename or move it" ;; esac
 
-# Sets `jvm` to the flags of jvm/common.args, followed by those of jvm/$1.args if $1 is given.
+# Sets `jvm` to the flags of jvm/common.args, followed by those of the named files.
 jvm_flags() {
     jvm=
     for list in common "$@"; do

@@ -24,11 +24,7 @@ public final class DemoNode implements AutoCloseable {
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
 
-    /**
-     * The nodes end before the second compiler pays off, and profiling for it slows them down. The
-     * code cache is then small, and its default threshold would cause garbage collections.
-     */
-    private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:SweeperThreshold=75";
+    private static final List<String> SHORT_LIVED = Jvm.flagsOf("short-lived.args");
 
     private final Path data;
     private final int nodes;
@@ -95,7 +91,7 @@ public final class DemoNode implements AutoCloseable {
         NodeCommand command =
                 server().dev(data, port, httpPort)
                         .clearSettings("HADRON_JAVA_HOME", "HADRON_NO_AOT", "HADRON_NO_BUILD")
-                        .set("HADRON_JVM_OPTS", SHORT_LIVED)
+                        .set("HADRON_JVM_OPTS", String.join(" ", SHORT_LIVED))
                         .errors(ProcessBuilder.Redirect.appendTo(log().toFile()));
         if (nodes > 1) {
             command.arguments("--nodes", Integer.toString(nodes));
@@ -136,7 +132,7 @@ public final class DemoNode implements AutoCloseable {
         }
         List<String> flags =
                 new ArrayList<>(Jvm.frugalFlags("-XX:+ExitOnOutOfMemoryError", "-Xmx256m"));
-        flags.addAll(List.of(SHORT_LIVED.split(" ")));
+        flags.addAll(SHORT_LIVED);
         return NodeCommand.java(flags, Jvm.ownClasses());
     }
 

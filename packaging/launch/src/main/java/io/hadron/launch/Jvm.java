@@ -29,14 +29,16 @@ public final class Jvm {
      * these.
      */
     public static List<String> flags(String... more) {
-        try (InputStream in =
-                Objects.requireNonNull(
-                        Jvm.class.getResourceAsStream("common.args"), "common.args")) {
-            Stream<String> common =
-                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                            .lines()
-                            .filter(line -> !line.isBlank() && !line.startsWith("#"));
-            return Stream.concat(common, Stream.of(more)).toList();
+        return Stream.concat(flagsOf("common.args").stream(), Stream.of(more)).toList();
+    }
+
+    /** Returns the flags of a file in {@code packaging/jvm}. */
+    public static List<String> flagsOf(String file) {
+        try (InputStream in = Objects.requireNonNull(Jvm.class.getResourceAsStream(file), file)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
