@@ -47,6 +47,11 @@ public final class ControllerCluster implements AutoCloseable {
 
     public static final Timing QUICK =
             new Timing(Duration.ofMillis(300), Duration.ofSeconds(10), 50_000, 10_000);
+
+    /** For tests that expect no election. With {@link #QUICK}, a busy machine causes some. */
+    public static final Timing CALM =
+            new Timing(Duration.ofSeconds(2), Duration.ofSeconds(10), 50_000, 10_000);
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Path dir;

@@ -31,7 +31,7 @@ class ControllerClusterTest {
 
     @Test
     void aClusterGrowsFromOneNodeAndShrinks() throws Exception {
-        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 3, 1)) {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 3, 1)) {
             assertThat(cluster.controller(2).members())
                     .extracting(ControllerMember::role)
                     .containsExactly(

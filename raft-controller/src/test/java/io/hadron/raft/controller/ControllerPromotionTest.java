@@ -112,6 +112,8 @@ class ControllerPromotionTest {
             falter(cluster, cut, 3, ClusterController::promote);
             cluster.restart(3);
             assertThat(cluster.raft(3).view().isBecomingVoter()).isTrue();
+            // The pauses end with the next entry, and a busy machine causes more elections.
+            cut.electOnly(3);
             cluster.raft(1).inside().pauseElections(true);
             cluster.raft(2).inside().pauseElections(true);
             cluster.raft(3).inside().pauseElections(false);

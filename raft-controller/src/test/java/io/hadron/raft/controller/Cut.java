@@ -14,6 +14,7 @@ final class Cut implements AutoCloseable {
     private volatile boolean cut;
     private volatile String alone = "";
     private volatile String taker = "";
+    private volatile String electable = "";
 
     Cut() {
         CodeInjectionForTesting.put(
@@ -29,7 +30,14 @@ final class Cut implements AutoCloseable {
         // What is refused here is in the log already.
         CodeInjectionForTesting.put(
                 APPENDED, (self, leader, args) -> !taker.equals(self.toString()) && refuse(self));
-        CodeInjectionForTesting.put(VOTE, (self, candidate, args) -> refuse(self));
+        CodeInjectionForTesting.put(
+                VOTE,
+                (self, candidate, args) -> {
+                    if (!electable.isEmpty() && !electable.equals(candidate.toString())) {
+                        throw new IllegalStateException("the test wants another leader");
+                    }
+                    return refuse(self);
+                });
     }
 
     private static boolean hasJointConfiguration(AppendEntriesRequestProto append) {
@@ -72,6 +80,11 @@ final class Cut implements AutoCloseable {
     /** Cuts off one node. */
     void only(int node) {
         alone = "n" + node;
+    }
+
+    /** Keeps votes from all other candidates, also after {@link #mend}. */
+    void electOnly(int node) {
+        electable = "n" + node;
     }
 
     void mend() {

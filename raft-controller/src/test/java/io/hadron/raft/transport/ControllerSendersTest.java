@@ -44,7 +44,7 @@ class ControllerSendersTest {
     /** Those that came as listeners, and vote now, have caught up. */
     @Test
     void votersAreNotTakenForNewcomers() throws Exception {
-        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 3, 1)) {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 3, 1)) {
             LeaderState leader = leading(cluster);
             for (LogAppender sender : LeaderParts.senders(leader)) {
                 await(
@@ -57,7 +57,7 @@ class ControllerSendersTest {
     /** The leader of the founding still leads, and one that it has made a voter is dead. */
     @Test
     void aDeadVoterHoldsUpNoNewcomer() throws Exception {
-        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 3, 0)) {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 3, 0)) {
             long term = division(cluster).getInfo().getCurrentTerm();
             cluster.stop(3);
             cluster.join(4);
@@ -72,7 +72,7 @@ class ControllerSendersTest {
     /** Ratis makes a new sender where one has failed. */
     @Test
     void membersStayMembersWhenTheirSendersFail() throws Exception {
-        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 3, 0)) {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 3, 0)) {
             cluster.run(1, new AllocateProducerIds(1));
             long term = division(cluster).getInfo().getCurrentTerm();
             LeaderState leader = leading(cluster);
