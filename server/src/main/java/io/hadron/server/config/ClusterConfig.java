@@ -1,16 +1,24 @@
 package io.hadron.server.config;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The cluster that this node belongs to or joins. */
 public record ClusterConfig(
         @Setting(
                         value = "",
                         doc =
-                                "Secret that all nodes of the cluster share, 8 to 1,024 characters. Nodes"
+                                "Secret that all nodes of the cluster share, 8 to 1,024 characters; at"
+                                        + " least 32 if security.mode is required. Nodes"
                                         + " prove to each other that they know it; it is never sent. Empty on a"
                                         + " cluster of one node that no other node may join.")
                 String secret,
+        @Setting(
+                        value = "",
+                        doc =
+                                "A second secret that this node accepts from other nodes, while"
+                                        + " cluster.secret is being replaced.")
+                String otherSecret,
         @Setting(
                         value = "",
                         doc =
@@ -29,10 +37,13 @@ public record ClusterConfig(
 
     public ClusterConfig {
         secret = secret.strip();
+        otherSecret = otherSecret.strip();
         join = List.copyOf(join);
+        checkLength("cluster.secret", secret);
+        checkLength("cluster.otherSecret", otherSecret);
         Checks.that(
-                secret.isEmpty() || (secret.length() >= 8 && secret.length() <= 1024),
-                "cluster.secret must have 8 to 1,024 characters");
+                otherSecret.isEmpty() || !secret.isEmpty(),
+                "cluster.otherSecret needs cluster.secret");
         List<HostPort> targets = HostPort.list("cluster.join", join);
         Checks.that(
                 targets.size() <= MAX_JOIN, "cluster.join names more than " + MAX_JOIN + " nodes");
@@ -41,12 +52,23 @@ public record ClusterConfig(
                 "cluster.join needs cluster.secret: the secret of the cluster to join");
     }
 
+    private static void checkLength(String name, String secret) {
+        Checks.that(
+                secret.isEmpty() || (secret.length() >= 8 && secret.length() <= 1024),
+                name + " must have 8 to 1,024 characters");
+    }
+
+    /** The secrets that this node accepts, its own first. Empty if no other node may join. */
+    public List<String> secrets() {
+        return Stream.of(secret, otherSecret).filter(text -> !text.isEmpty()).distinct().toList();
+    }
+
     /** The nodes that a new node asks to join. */
     public List<HostPort> joinTargets() {
         return HostPort.list("cluster.join", join);
     }
 
-    /** Hides the secret. */
+    /** Hides the secrets. */
     @Override
     public String toString() {
         return "ClusterConfig[secret="

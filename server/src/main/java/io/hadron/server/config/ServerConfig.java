@@ -1,11 +1,13 @@
 package io.hadron.server.config;
 
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.SecurityMode;
 
 /** All settings of one node. Relations between sections are checked here. */
 public record ServerConfig(
         @Section("The node's name, data directory and properties.") NodeConfig node,
         @Section("The cluster that this node belongs to or joins.") ClusterConfig cluster,
+        @Section("The enforcement of TLS, tokens and rights.") SecurityConfig security,
         @Section("The address of the broker port.") ListenConfig listen,
         @Section("The HTTP port for health, readiness and metrics.") AdminConfig admin,
         @Section("The network between the nodes.") PeerConfig peer,
@@ -21,6 +23,8 @@ public record ServerConfig(
     private static final DataSize ROOM_FOR_READS = DataSize.ofMib(64);
 
     private static final DataSize LEAST_ROOM_FOR_ARRIVALS = DataSize.ofMib(32);
+
+    private static final int STRONG_SECRET_LENGTH = 32;
 
     public ServerConfig {
         DataSize needed = limits.inbound().plus(shards.tailCache()).plus(ROOM_FOR_READS);
@@ -41,10 +45,24 @@ public record ServerConfig(
                 peer.port() == 0
                         || (peer.port() != listen.port() && peer.port() != controller.port()),
                 "peer.port must differ from listen.port and controller.port, it is " + peer.port());
+        if (security.mode() == SecurityMode.REQUIRED) {
+            strong("cluster.secret", cluster.secret());
+            strong("cluster.otherSecret", cluster.otherSecret());
+        }
         if (!cluster.secret().isEmpty()) {
             findable("controller", controller.addressForPeers(controller.port()));
             findable("peer", peer.addressForPeers(peer.port()));
         }
+    }
+
+    /** A stranger can test guesses of a secret offline, against the public node key. */
+    private static void strong(String name, String secret) {
+        Checks.that(
+                secret.isEmpty() || secret.length() >= STRONG_SECRET_LENGTH,
+                name
+                        + " must have at least 32 characters if security.mode is required. Make one"
+                        + " with `openssl rand -hex 32`. A running cluster replaces its secret in"
+                        + " mixed: see \"Replace the secret\" in the cluster guide");
     }
 
     private static void findable(String section, HostPort address) {

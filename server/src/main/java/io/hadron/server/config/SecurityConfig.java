@@ -1,0 +1,28 @@
+package io.hadron.server.config;
+
+import io.hadron.core.model.SecurityMode;
+import java.time.Duration;
+
+/** The enforcement of TLS, tokens and rights. */
+public record SecurityConfig(
+        @Setting(
+                        value = "open",
+                        doc =
+                                "In open, everybody who reaches a port may do everything. In mixed, nodes"
+                                        + " use TLS among themselves, and calls without a token or a right are"
+                                        + " allowed and audited. In required, such calls are refused. Change a"
+                                        + " running cluster node by node, one step at a time.")
+                SecurityMode mode,
+        @Setting(
+                        value = "15m",
+                        doc =
+                                "A node that cannot confirm its tokens and roles with the cluster controller"
+                                        + " for this long stops serving clients. 0s turns the limit off.")
+                Duration maxStale) {
+
+    public SecurityConfig {
+        if (!maxStale.isZero()) {
+            Checks.range("security.maxStale", maxStale, "1s", "365d");
+        }
+    }
+}
