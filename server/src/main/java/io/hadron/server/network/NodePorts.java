@@ -3,6 +3,7 @@ package io.hadron.server.network;
 import io.hadron.raft.ControllerConfig.Listen;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.nodekey.NodeKey;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -30,9 +31,16 @@ public final class NodePorts {
     private static final int BROKER_CONNECT_MS = 3_000;
 
     private final ServerConfig config;
+    private final NodeKey nodeKey;
 
     public NodePorts(ServerConfig config) {
         this.config = config;
+        this.nodeKey = new NodeKey(config.cluster().secrets());
+    }
+
+    /** The key by which this node and the others know each other. */
+    public NodeKey nodeKey() {
+        return nodeKey;
     }
 
     /** Opens the port for clients. */
