@@ -94,7 +94,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     new Conflict(fault, cause);
             case OFFSET_OUT_OF_RANGE -> new OutOfRange(fault, cause);
             case STALE_DELIVERY, UNKNOWN_CHANNEL -> new StaleDelivery(fault, cause);
-            case UNAUTHORIZED -> new Unauthorized(fault, cause);
+            case UNAUTHORIZED, FORBIDDEN -> new Unauthorized(fault, cause);
             case CANCELLED -> new Closed(fault, cause);
             case TIMEOUT -> new TimedOut(fault, cause);
             case CONNECTION_LOST,
@@ -226,7 +226,10 @@ public abstract sealed class HadronException extends RuntimeException {
         }
     }
 
-    /** The caller lacks permission. No released node checks the identity of clients yet. */
+    /**
+     * The node does not accept the caller ({@code UNAUTHORIZED}), or the caller lacks a right
+     * ({@code FORBIDDEN}).
+     */
     public static final class Unauthorized extends HadronException {
         private static final long serialVersionUID = 1L;
 

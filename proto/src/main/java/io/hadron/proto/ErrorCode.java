@@ -94,6 +94,11 @@ public enum ErrorCode {
             "The address now belongs to another cluster.",
             "Correct the addresses, or create a new client for the new cluster; it has no data that"
                     + " was published to the old one."),
+    FORBIDDEN(
+            16,
+            Kind.FINAL,
+            "The caller lacks a right that the request needs.",
+            "Ask an administrator to add the right to one of the caller's roles."),
 
     // 100-199: names and schema
     UNKNOWN_STREAM(
