@@ -7,4 +7,19 @@ package io.hadron.control.session;
  * @param name the name that the client gave itself, escaped for logs
  * @param address the client's host and port
  */
-public record Caller(long connection, String name, String address) {}
+public record Caller(long connection, String name, String address, Identity identity) {
+    /** An anonymous caller. */
+    public Caller(long connection, String name, String address) {
+        this(connection, name, address, Identity.ANONYMOUS);
+    }
+
+    public Caller as(Identity other) {
+        return new Caller(connection, name, address, other);
+    }
+
+    /** Returns the address without its port. */
+    public String host() {
+        int colon = address.lastIndexOf(':');
+        return colon < 0 ? address : address.substring(0, colon);
+    }
+}

@@ -6,8 +6,12 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
+import io.hadron.proto.wire.Failure;
 import io.hadron.raft.ClusterController;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
+import io.hadron.server.api.access.WouldRefuse;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.Membership;
 import io.hadron.server.config.ServerConfig;
@@ -31,7 +35,9 @@ public final class Api {
     final Handlers handlers;
     final Semaphore waiting = new Semaphore(MAX_WAITING);
     private final Set<ApiConnection> connections = ConcurrentHashMap.newKeySet();
+    private final WouldRefuse wouldRefuse = new WouldRefuse(System::currentTimeMillis);
     private volatile Policy policy = Policy.OPEN;
+    private volatile @Nullable Failure suspension;
 
     /**
      * The node as its requests see it.
@@ -80,6 +86,33 @@ public final class Api {
     public void enforce(Policy next) {
         policy = next;
         connections.forEach(ApiConnection::checkAgain);
+    }
+
+    /**
+     * Ends all channels and answers all requests with the failure, except those of operators and
+     * nodes. Null ends the suspension.
+     */
+    public void suspend(@Nullable Failure failure) {
+        suspension = failure;
+        connections.forEach(ApiConnection::checkAgain);
+    }
+
+    /** Checks a request that is no operation, such as one on the admin port. */
+    public boolean allows(Caller caller, Needs needs) {
+        return new Guard(caller, policy, handlers.metadata, _ -> Needs.EVERY_CALLER).refusal(needs)
+                == null;
+    }
+
+    public List<ApiConnection> connections() {
+        return List.copyOf(connections);
+    }
+
+    public WouldRefuse wouldRefuse() {
+        return wouldRefuse;
+    }
+
+    @Nullable Failure suspension() {
+        return suspension;
     }
 
     Policy policy() {

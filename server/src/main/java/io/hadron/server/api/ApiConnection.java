@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
+import io.hadron.control.session.Identity;
 import io.hadron.control.session.Reply;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
@@ -26,10 +27,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApiConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiConnection.class);
+    private static final Needs DURING_SUSPENSION =
+            Needs.cluster(Right.CLUSTER_OPERATE).or(Needs.cluster(Right.NODE));
 
     private final Api api;
-    private final Caller caller;
-    private final Channels channels = new Channels();
+    final Channels channels = new Channels();
+    private volatile Caller caller;
     private volatile Guard guard;
     private boolean closed;
 
@@ -45,6 +48,12 @@ public final class ApiConnection implements AutoCloseable {
 
     public Caller caller() {
         return caller;
+    }
+
+    /** Replaces the caller's identity, and ends the channels that the new one may not have. */
+    public synchronized void identify(Identity identity) {
+        caller = caller.as(identity);
+        checkAgain();
     }
 
     /** Starts an operation. Takes over the input. */
@@ -97,8 +106,7 @@ public final class ApiConnection implements AutoCloseable {
             throws RequestFailure, InterruptedException {
         R request = steps.reading().of(input.message());
         require(steps.needs().apply(request));
-        steps.handler()
-                .handle(api.handlers, new Call<>(caller, guard, channels, request, input, reply));
+        steps.handler().handle(api.handlers, new Call<>(this, guard, request, input, reply));
     }
 
     /**
@@ -127,10 +135,17 @@ public final class ApiConnection implements AutoCloseable {
     }
 
     private void require(Needs needs) throws RequestFailure {
-        Failure refusal = guard.refusal(needs);
+        Failure refusal = refusal(needs);
         if (refusal != null) {
             throw new RequestFailure(refusal);
         }
+    }
+
+    private @Nullable Failure refusal(Needs needs) {
+        Failure suspension = api.suspension();
+        return suspension != null && guard.refusal(DURING_SUSPENSION) != null
+                ? suspension
+                : guard.refusal(needs);
     }
 
     private Failure defect(Operation<?> operation, RuntimeException e) {
@@ -176,7 +191,7 @@ public final class ApiConnection implements AutoCloseable {
      */
     synchronized void checkAgain() {
         guard = newGuard();
-        channels.endRefused(guard);
+        channels.endRefused(this::refusal);
     }
 
     /** Closes all channels, because the client is gone. */

@@ -6,4 +6,12 @@ import io.hadron.server.api.access.Guard;
 
 /** A request that has passed the check, as its handler gets it. */
 record Call<Q, A>(
-        Caller caller, Guard guard, Channels channels, Q request, Input<?> input, Reply<A> reply) {}
+        ApiConnection connection, Guard guard, Q request, Input<?> input, Reply<A> reply) {
+    Caller caller() {
+        return guard.caller();
+    }
+
+    Channels channels() {
+        return connection.channels;
+    }
+}

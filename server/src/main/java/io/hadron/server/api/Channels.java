@@ -2,10 +2,10 @@ package io.hadron.server.api;
 
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
-import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The open channels of one connection. Thread-safe. */
@@ -59,10 +59,10 @@ final class Channels {
         return open == null ? Needs.EVERY_CALLER : open.channel.needs();
     }
 
-    /** Ends the channels whose needs the guard refuses. */
-    void endRefused(Guard guard) {
+    /** Ends the channels whose needs the check refuses. */
+    void endRefused(Function<Needs, @Nullable Failure> check) {
         byId.forEach((id, open) -> {
-            Failure refusal = guard.refusal(open.channel.needs());
+            Failure refusal = check.apply(open.channel.needs());
             if (refusal != null && byId.remove(id, open)) {
                 open.source.close(true, () -> open.channel.end(refusal));
             }

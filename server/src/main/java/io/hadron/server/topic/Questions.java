@@ -128,7 +128,7 @@ final class Questions {
         Subscriber responder = asked == null ? null : asked.at.local();
         if (asked != null
                 && responder != null
-                && responder.caller().equals(from)
+                && responder.caller().connection() == from.connection()
                 && open.remove(token) != null) {
             if (error.isEmpty()) {
                 asked.asker.replied(record);
@@ -148,7 +148,9 @@ final class Questions {
     void returned(Caller from, long token) {
         Open asked = open.get(token);
         Subscriber responder = asked == null ? null : asked.at.local();
-        if (asked != null && responder != null && responder.caller().equals(from)) {
+        if (asked != null
+                && responder != null
+                && responder.caller().connection() == from.connection()) {
             fail(token, ErrorCode.UNAVAILABLE, "the responder of " + asked.topic + " is closing");
         }
     }

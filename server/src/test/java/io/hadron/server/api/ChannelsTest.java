@@ -23,10 +23,11 @@ class ChannelsTest {
         closed.end(Failure.getDefaultInstance());
         channels.endRefused(
                 new Guard(
-                        successor.caller(),
-                        (_, _, _) -> false,
-                        MetadataState::genesis,
-                        channels::needsOf));
+                                successor.caller(),
+                                (_, _, _) -> false,
+                                MetadataState::genesis,
+                                channels::needsOf)
+                        ::refusal);
 
         assertThat(successor.ended).isDone();
     }

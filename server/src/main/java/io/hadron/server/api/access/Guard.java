@@ -53,6 +53,10 @@ public final class Guard {
         this.channels = channels;
     }
 
+    public Caller caller() {
+        return caller;
+    }
+
     /** Returns the failure for the first need that the caller does not meet, or null. */
     public @Nullable Failure refusal(Needs needs) {
         return switch (needs) {

@@ -28,6 +28,8 @@ public enum Right {
     CLUSTER_ADMIN,
     /** Make the calls that nodes make on each other's broker ports. */
     NODE,
+    /** Start a session. A password gives only this right. */
+    LOGIN,
     /** Use the caller's own channels and transactions, and operations that show no object. */
     EVERY_CALLER
 }
