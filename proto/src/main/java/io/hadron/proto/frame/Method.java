@@ -120,7 +120,32 @@ public enum Method {
     /** TopicAskRequest, followed by the request; TopicDone, followed by the reply. */
     TOPIC_ASK(62),
     /** TopicReplyRequest, followed by the reply; TopicDone. */
-    TOPIC_REPLY(63);
+    TOPIC_REPLY(63),
+
+    /** AuthenticateRequest, CallerInfo. */
+    AUTHENTICATE(70),
+    /** WhoAmIRequest, CallerInfo. */
+    WHO_AM_I(71),
+    /** LoginRequest, CallerInfo of the new session. */
+    LOGIN(72),
+    /** LogoutRequest, Revoked. */
+    LOGOUT(73),
+    /** TokenCreateRequest, TokenEntry. */
+    TOKEN_CREATE(74),
+    /** TokenListRequest, TokenListResponse. */
+    TOKEN_LIST(75),
+    /** TokenRevokeRequest, Revoked. */
+    TOKEN_REVOKE(76),
+    /** UserCreateRequest, UserEntry. */
+    USER_CREATE(77),
+    /** UserListRequest, UserListResponse. */
+    USER_LIST(78),
+    /** UserPasswordRequest, Revoked. */
+    USER_PASSWORD(79),
+    /** UserDeleteRequest, Revoked. */
+    USER_DELETE(80),
+    /** AccessSyncRequest, AccessSyncResponse. Nodes ask each other after a revocation. */
+    ACCESS_SYNC(81);
 
     private static final Method[] BY_NUMBER;
 

@@ -69,9 +69,11 @@ public final class Api {
         node.cluster().whenAlone(handlers.watches::sendAway);
     }
 
-    /** Returns the rows of both tables. */
+    /** Returns the rows of all tables. */
     public static List<Operation<?>> operations() {
-        return Stream.concat(DataOperations.TABLE.rows(), AdminOperations.TABLE.rows()).toList();
+        return Stream.of(DataOperations.TABLE, AdminOperations.TABLE, AccessOperations.TABLE)
+                .flatMap(Table::rows)
+                .toList();
     }
 
     /** Admits a client. The protocol must close the connection when the client is gone. */
