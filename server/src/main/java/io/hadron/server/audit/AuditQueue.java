@@ -1,0 +1,184 @@
+package io.hadron.server.audit;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the audit records of a node until they are written. When it is full, the oldest record
+ * leaves; a change leaves only for another change. Thread-safe.
+ *
+ * <p>Until {@link #expectStream}, the queue is small and drops records quietly: nobody has asked
+ * for an audit trail.
+ */
+public final class AuditQueue implements AuditSink {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditQueue.class);
+
+    static final int MAX_RECORDS = 10_000;
+    static final int MAX_BYTES = 8 << 20;
+    static final int MAX_UNASKED_BYTES = 1 << 20;
+
+    private final InstantSource clock;
+    private final LongSupplier nanoTime;
+    private final Consumer<AuditLine> log;
+    private final AuditMerger merger = new AuditMerger(this::add);
+    private final Deque<AuditLine> changes = new ArrayDeque<>();
+    private final Deque<AuditLine> others = new ArrayDeque<>();
+    private Runnable wake = () -> {};
+    private boolean expected;
+    private boolean closed;
+    private long bytes;
+    private long lastNumber;
+    private long logged;
+    private long loggedAtLastGap;
+    private long dropped;
+
+    public AuditQueue() {
+        this(
+                InstantSource.system(),
+                System::nanoTime,
+                line -> LOG.warn("audit record outside _hadron/audit: {}", line.json()));
+    }
+
+    /**
+     * @param log takes the records that cannot be queued or written; must not block
+     */
+    public AuditQueue(InstantSource clock, LongSupplier nanoTime, Consumer<AuditLine> log) {
+        this.clock = clock;
+        this.nanoTime = nanoTime;
+        this.log = log;
+    }
+
+    /**
+     * From now on no record is dropped. The action runs for each new record, and must not block.
+     */
+    public synchronized void expectStream(Runnable onRecord) {
+        expected = true;
+        wake = onRecord;
+    }
+
+    @Override
+    public synchronized void record(AuditEvent event) {
+        long nanos = nanoTime.getAsLong();
+        merger.tick(nanos);
+        if (event.hasEffect()) {
+            int _ = add(event, clock.millis(), 1, false);
+        } else {
+            merger.add(event, clock.millis(), nanos);
+        }
+    }
+
+    /**
+     * Removes the oldest records, about so many bytes. Begins with a gap if records are missing.
+     */
+    public synchronized List<AuditLine> take(int maxBytes) {
+        merger.tick(nanoTime.getAsLong());
+        List<AuditLine> taken = new ArrayList<>();
+        if (dropped > 0) {
+            taken.add(gap(dropped, "older records were dropped before the stream existed"));
+            dropped = 0;
+        }
+        if (logged > loggedAtLastGap) {
+            taken.add(
+                    gap(
+                            logged - loggedAtLastGap,
+                            "the queue was full; the records are in the node's log"));
+            loggedAtLastGap = logged;
+        }
+        long until = bytes - maxBytes;
+        while (size() > 0 && bytes > until) {
+            taken.add(removeOldest());
+        }
+        return taken;
+    }
+
+    /** Queues the repetitions that wait for the end of their minute. */
+    public synchronized void flushMerged() {
+        merger.flush();
+    }
+
+    /** Logs the records that were taken but not written, the queued ones, and all later ones. */
+    public synchronized void close(List<AuditLine> unwritten) {
+        merger.flush();
+        closed = true;
+        unwritten.forEach(this::giveUp);
+        while (size() > 0) {
+            giveUp(removeOldest());
+        }
+    }
+
+    public synchronized int size() {
+        return changes.size() + others.size();
+    }
+
+    /** The number of records that went to the log. */
+    public synchronized long logged() {
+        return logged;
+    }
+
+    private int add(AuditEvent event, long timeMs, long count, boolean summary) {
+        AuditLine line = line(event, timeMs, count, summary);
+        (event.hasEffect() ? changes : others).add(line);
+        bytes += line.bytes();
+        long room = closed ? 0 : expected ? MAX_BYTES : MAX_UNASKED_BYTES;
+        while (size() > MAX_RECORDS || bytes > room) {
+            giveUp(remove(others.isEmpty() ? changes : others));
+        }
+        wake.run();
+        return line.bytes();
+    }
+
+    private AuditLine removeOldest() {
+        boolean change =
+                others.isEmpty()
+                        || (!changes.isEmpty()
+                                && changes.element().number() < others.element().number());
+        return remove(change ? changes : others);
+    }
+
+    private AuditLine remove(Deque<AuditLine> from) {
+        AuditLine line = from.remove();
+        bytes -= line.bytes();
+        return line;
+    }
+
+    private void giveUp(AuditLine line) {
+        if (expected) {
+            logged++;
+            log.accept(line);
+        } else {
+            dropped++;
+        }
+    }
+
+    private AuditLine gap(long count, String cause) {
+        return line(AuditEvent.gap(cause), clock.millis(), count, false);
+    }
+
+    private AuditLine line(AuditEvent event, long timeMs, long count, boolean summary) {
+        JsonText json =
+                new JsonText()
+                        .put("time", Instant.ofEpochMilli(timeMs).toString())
+                        .put("type", event.type().word())
+                        .put("caller", event.caller().identity().id())
+                        .put("address", event.caller().address())
+                        .put("client", summary ? "" : event.caller().name())
+                        .put("method", event.method())
+                        .putTexts("objects", event.objects())
+                        .put("result", event.result())
+                        .put("detail", event.detail())
+                        .put("count", count);
+        if (summary) {
+            json.put("summary", true);
+        }
+        String subject = event.objects().isEmpty() ? "" : event.objects().getFirst();
+        return new AuditLine(++lastNumber, timeMs, event.type(), subject, json.toString());
+    }
+}
