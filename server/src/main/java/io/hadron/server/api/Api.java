@@ -12,6 +12,7 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.WouldRefuse;
+import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.Membership;
 import io.hadron.server.config.ServerConfig;
@@ -74,6 +75,11 @@ public final class Api {
         return Stream.of(DataOperations.TABLE, AdminOperations.TABLE, AccessOperations.TABLE)
                 .flatMap(Table::rows)
                 .toList();
+    }
+
+    /** The audit trail of this node. Operations are recorded without a call. */
+    public AuditQueue audit() {
+        return handlers.audit;
     }
 
     /** Admits a client. The protocol must close the connection when the client is gone. */

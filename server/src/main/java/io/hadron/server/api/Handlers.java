@@ -8,6 +8,7 @@ import io.hadron.proto.wire.AuditRequest;
 import io.hadron.proto.wire.AuditResponse;
 import io.hadron.proto.wire.NodeGroupsRequest;
 import io.hadron.proto.wire.NodeGroupsResponse;
+import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.config.ServerConfig;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -19,6 +20,8 @@ final class Handlers {
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
     final Supplier<MetadataView> metadata;
     private final FreshMetadata fresh;
+    final AuditQueue audit = new AuditQueue();
+    final DoorAudit door;
     final ProduceRequests produce;
     final ReadRequests read;
     final TransactionRequests transact;
@@ -46,6 +49,7 @@ final class Handlers {
             TrafficObserver traffic) {
         Commands commands = new Commands(node.sender());
         this.metadata = metadata;
+        this.door = new DoorAudit(audit, metadata);
         this.fresh = new FreshMetadata(node.controller());
         PartitionLookup lookup = new PartitionLookup(partitions, metadata);
         BatchChecks checks =

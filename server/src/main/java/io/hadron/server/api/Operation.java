@@ -13,10 +13,12 @@ import java.util.function.Function;
 public abstract sealed class Operation<Q extends MessageLite> {
     private final String name;
     private final Parser<Q> parser;
+    final Audited audited;
 
     private Operation(String name, Parser<Q> parser) {
         this.name = name;
         this.parser = parser;
+        this.audited = Audited.of(name);
     }
 
     /** The name for messages and logs. The native protocol's method has this name too. */

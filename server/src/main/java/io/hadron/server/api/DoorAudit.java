@@ -1,0 +1,181 @@
+package io.hadron.server.api;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.proto.wire.Change;
+import io.hadron.proto.wire.ChangeResponse;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.JoinAnswer;
+import io.hadron.proto.wire.JoinBody;
+import io.hadron.proto.wire.JoinRequest;
+import io.hadron.proto.wire.JoinResponse;
+import io.hadron.proto.wire.UpgradeRequest;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.audit.AuditEvent;
+import io.hadron.server.audit.AuditSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the requests of all protocols into audit events. Any thread; never blocks. */
+final class DoorAudit {
+    /** A change set with more objects is recorded without their fields. */
+    private static final int MAX_DETAILED = 200;
+
+    private final AuditSink sink;
+    private final Supplier<MetadataView> metadata;
+
+    DoorAudit(AuditSink sink, Supplier<MetadataView> metadata) {
+        this.sink = sink;
+        this.metadata = metadata;
+    }
+
+    /** Notes an allowed request. Its answer or failure must go to the returned reply. */
+    <A> Reply<A> watch(
+            Caller caller, Operation<?> operation, Object request, Needs needs, Reply<A> reply) {
+        if (operation.audited == Audited.NOT || operation.audited == Audited.READ) {
+            opened(caller, operation, request, needs);
+            return reply;
+        }
+        AuditSubject subject = AuditSubject.of(request, needs, metadata.get());
+        String method = operation.name();
+        return new Reply<>() {
+            @Override
+            public void answer(A value, List<Payload> batches) {
+                if (operation.audited == Audited.LOGIN) {
+                    sink.record(AuditEvent.login(caller, method));
+                } else if (value instanceof ChangeResponse response) {
+                    applied(caller, method, subject, response);
+                } else if (value instanceof JoinResponse response
+                        && request instanceof JoinRequest join) {
+                    joined(caller, method, join, response);
+                } else if (!(request instanceof UpgradeRequest upgrade && upgrade.getDryRun())) {
+                    changed(caller, method, subject, null);
+                }
+                reply.answer(value, batches);
+            }
+
+            @Override
+            public void fail(Failure failure) {
+                if (operation.audited == Audited.LOGIN) {
+                    sink.record(AuditEvent.failedLogin(caller, method, failure));
+                } else {
+                    changed(caller, method, subject, failure);
+                }
+                reply.fail(failure);
+            }
+        };
+    }
+
+    /** Notes an allowed request for a channel. */
+    void opened(Caller caller, Operation<?> operation, Object request, Needs needs) {
+        if (operation.audited != Audited.NOT) {
+            sink.record(
+                    AuditEvent.read(
+                            caller,
+                            operation.name(),
+                            AuditSubject.of(request, needs, metadata.get()).objects()));
+        }
+    }
+
+    /**
+     * Notes a missing right.
+     *
+     * @param enforced false if the request runs nevertheless
+     */
+    void refused(
+            Caller caller,
+            String method,
+            @Nullable Object request,
+            Needs needs,
+            Failure failure,
+            boolean enforced) {
+        List<String> objects = AuditSubject.of(request, needs, metadata.get()).objects();
+        sink.record(
+                enforced
+                        ? AuditEvent.refusal(caller, method, objects, failure)
+                        : AuditEvent.wouldRefuse(caller, method, objects, failure));
+    }
+
+    private void changed(
+            Caller caller, String method, AuditSubject subject, @Nullable Failure failure) {
+        sink.record(
+                AuditEvent.change(caller, method, subject.objects(), failure)
+                        .withDetail(subject.detail()));
+    }
+
+    private void applied(
+            Caller caller, String method, AuditSubject asked, ChangeResponse response) {
+        List<Change> changes =
+                response.getChangesList().stream()
+                        .filter(change -> !change.getAction().equals("none"))
+                        .toList();
+        if (changes.isEmpty()) {
+            sink.record(
+                    new AuditEvent(
+                            AuditEvent.Type.CHANGE,
+                            caller,
+                            method,
+                            asked.objects(),
+                            AuditEvent.UNCHANGED,
+                            ""));
+        } else if (changes.size() <= MAX_DETAILED) {
+            for (Change change : changes) {
+                changed(
+                        caller,
+                        method,
+                        new AuditSubject(List.of(name(change)), fields(change)),
+                        null);
+            }
+        } else {
+            Map<String, List<String>> byAction = new TreeMap<>();
+            for (Change change : changes) {
+                byAction.computeIfAbsent(change.getAction(), _ -> new ArrayList<>())
+                        .add(name(change));
+            }
+            byAction.forEach((action, names) ->
+                    names.stream()
+                            .gather(Gatherers.windowFixed(AuditEvent.MAX_OBJECTS))
+                            .forEach(part ->
+                                    changed(caller, method, new AuditSubject(part, action), null)));
+        }
+    }
+
+    /** Most calls of JOIN only fetch a cookie, or ask for addresses. */
+    private void joined(Caller caller, String method, JoinRequest request, JoinResponse response) {
+        try {
+            if (!response.getAnswer().isEmpty()
+                    && !JoinBody.parseFrom(request.getBody()).getAsksSession()) {
+                String node = "Node/" + JoinAnswer.parseFrom(response.getAnswer()).getNode();
+                sink.record(AuditEvent.change(caller, method, List.of(node), null));
+            }
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the handler has read the same bytes", e);
+        }
+    }
+
+    private static String name(Change change) {
+        var ref = change.getObject();
+        return ref.getKind()
+                + "/"
+                + (ref.getNamespace().isEmpty() ? "" : ref.getNamespace() + "/")
+                + ref.getName();
+    }
+
+    private static String fields(Change change) {
+        StringBuilder text = new StringBuilder(change.getAction());
+        for (var field : change.getFieldsList()) {
+            text.append("; ").append(field.getField()).append(": ");
+            text.append(field.getFrom().isEmpty() ? "" : field.getFrom() + " -> ")
+                    .append(field.getTo());
+        }
+        return text.toString();
+    }
+}
