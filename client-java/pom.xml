@@ -139,10 +139,14 @@
                   <pattern>io.hadron.proto.wire</pattern>
                   <shadedPattern>io.hadron.shaded.proto.wire</shadedPattern>
                 </relocation>
-                <!-- Netty looks for its native library under the name of its own package. -->
+                <!-- Netty looks for its native libraries under the name of its own package. On Windows they have no "lib". -->
                 <relocation>
                   <pattern>META-INF/native/libnetty</pattern>
                   <shadedPattern>META-INF/native/libio_hadron_shaded_netty</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>META-INF/native/netty</pattern>
+                  <shadedPattern>META-INF/native/io_hadron_shaded_netty</shadedPattern>
                 </relocation>
               </relocations>
               <filters>

@@ -3,6 +3,7 @@ package io.hadron.client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Builds {@link ClientOptions} and connects. Not thread-safe. */
@@ -16,6 +17,7 @@ public final class ClientBuilder {
     private int maxFrameBytes;
     private @Nullable NoticeListener notices;
     private boolean lazy;
+    private @Nullable TlsOptions tls;
     private final List<Interceptor> interceptors = new ArrayList<>();
 
     ClientBuilder(ClientOptions defaults) {
@@ -27,6 +29,7 @@ public final class ClientBuilder {
         eventLoops = defaults.eventLoops();
         maxFrameBytes = defaults.maxFrameBytes();
         notices = defaults.notices();
+        tls = defaults.tls();
     }
 
     /**
@@ -43,6 +46,18 @@ public final class ClientBuilder {
     /** Sets the access token; null sends none. No released node checks it yet. */
     public ClientBuilder token(@Nullable String value) {
         token = value;
+        return this;
+    }
+
+    /**
+     * Uses TLS with these files, whatever the URL's scheme. The client never falls back to a plain
+     * connection. Default for {@code hadron+tls://}: {@link TlsOptions#defaults}.
+     *
+     * <p>{@link #connect} throws {@link HadronException.Invalid} for an unusable file, and {@link
+     * HadronException.Unauthorized} if a certificate is refused at every address.
+     */
+    public ClientBuilder tls(TlsOptions value) {
+        tls = Objects.requireNonNull(value, "tls");
         return this;
     }
 
@@ -124,7 +139,9 @@ public final class ClientBuilder {
                 maxFrameBytes,
                 notices,
                 lazy,
-                interceptors);
+                interceptors,
+                tls,
+                defaults.tokenSource());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.hadron.client;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param notices listener for notices; null = the client logs them
  * @param lazy see {@link ClientBuilder#lazy}
  * @param interceptors see {@link ClientBuilder#intercept}
+ * @param tls see {@link ClientBuilder#tls}; null = plain connections
+ * @param tokenSource supplies the current access token; null = none
  */
 public record ClientOptions(
         List<NodeAddress> addresses,
@@ -29,7 +32,9 @@ public record ClientOptions(
         int maxFrameBytes,
         @Nullable NoticeListener notices,
         boolean lazy,
-        List<Interceptor> interceptors) {
+        List<Interceptor> interceptors,
+        @Nullable TlsOptions tls,
+        @Nullable Supplier<String> tokenSource) {
     private static final int MAX_NAME = 100;
 
     public ClientOptions {
@@ -44,6 +49,33 @@ public record ClientOptions(
         Checks.that(
                 maxFrameBytes >= 1 << 20 && maxFrameBytes <= 1 << 30,
                 "maxFrameBytes must be 1 MiB to 1 GiB");
+    }
+
+    /** Creates options for plain connections without a token source. */
+    public ClientOptions(
+            List<NodeAddress> addresses,
+            String name,
+            @Nullable String token,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            int eventLoops,
+            int maxFrameBytes,
+            @Nullable NoticeListener notices,
+            boolean lazy,
+            List<Interceptor> interceptors) {
+        this(
+                addresses,
+                name,
+                token,
+                connectTimeout,
+                requestTimeout,
+                eventLoops,
+                maxFrameBytes,
+                notices,
+                lazy,
+                interceptors,
+                null,
+                null);
     }
 
     /** Creates options that connect at once and have no interceptors. */
@@ -92,7 +124,7 @@ public record ClientOptions(
     /**
      * Returns the default options for a URL.
      *
-     * @param url {@code hadron://host[:port][,host[:port]...]}
+     * @param url {@code hadron[+tls]://host[:port][,host[:port]...]}
      * @throws HadronException.Invalid if the URL is malformed
      */
     public static ClientOptions of(String url) {
@@ -103,7 +135,28 @@ public record ClientOptions(
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(30),
                 1,
-                256 << 20);
+                256 << 20,
+                null,
+                false,
+                List.of(),
+                NodeAddress.asksForTls(url) ? TlsOptions.defaults() : null,
+                null);
+    }
+
+    /** Hides the token. */
+    @Override
+    public String toString() {
+        return "ClientOptions[addresses=%s, name=%s, token=%s, tls=%s, connectTimeout=%s, requestTimeout=%s, eventLoops=%s, maxFrameBytes=%s, lazy=%s]"
+                .formatted(
+                        addresses,
+                        name,
+                        token == null && tokenSource == null ? "none" : "hidden",
+                        tls != null,
+                        connectTimeout,
+                        requestTimeout,
+                        eventLoops,
+                        maxFrameBytes,
+                        lazy);
     }
 
     static HadronException invalid(String message) {

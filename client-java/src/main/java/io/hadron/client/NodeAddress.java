@@ -14,19 +14,22 @@ public record NodeAddress(String host, int port) {
     public static final int DEFAULT_PORT = 7400;
 
     private static final String SCHEME = "hadron://";
+    private static final String TLS_SCHEME = "hadron+tls://";
 
     public NodeAddress {
         Checks.that(!host.isBlank(), "a node address needs a host");
         Checks.that(port >= 1 && port <= 65_535, "port must be 1-65535, is " + port);
     }
 
-    /** Parses {@code hadron://host[:port][,host[:port]...]}. The scheme is optional. */
+    /** Parses {@code hadron[+tls]://host[:port][,host[:port]...]}. The scheme is optional. */
     static List<NodeAddress> parseUrl(String url) {
         String rest = url.strip();
         if (rest.startsWith(SCHEME)) {
             rest = rest.substring(SCHEME.length());
+        } else if (asksForTls(rest)) {
+            rest = rest.substring(TLS_SCHEME.length());
         } else if (rest.contains("://")) {
-            throw bad(url, "its scheme is not hadron");
+            throw bad(url, "its scheme is not hadron or hadron+tls");
         }
         if (rest.endsWith("/")) {
             rest = rest.substring(0, rest.length() - 1);
@@ -36,6 +39,10 @@ public record NodeAddress(String host, int port) {
             addresses.add(parse(url, part.strip()));
         }
         return addresses;
+    }
+
+    static boolean asksForTls(String url) {
+        return url.strip().startsWith(TLS_SCHEME);
     }
 
     private static NodeAddress parse(String url, String part) {

@@ -83,8 +83,8 @@ public final class ClientRuntime implements HadronClient {
 
     public static HadronClient connect(ClientOptions options) {
         Transport transport = Transport.best();
-        EventLoopGroup loops = transport.eventLoops(options.eventLoops());
         Connector connector = new Connector(transport, options);
+        EventLoopGroup loops = transport.eventLoops(options.eventLoops());
         List<Lane> lanes = new ArrayList<>();
         for (int i = 0; i < options.eventLoops(); i++) {
             lanes.add(new Lane(loops.next(), connector, options, System.nanoTime() + i));

@@ -6,6 +6,7 @@ import io.hadron.client.NodeAddress;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Connector;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.TlsFailures;
 import io.hadron.proto.ErrorCode;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
@@ -114,8 +115,8 @@ final class NodeLinks {
     }
 
     /**
-     * Turns WRONG_CLUSTER into a retryable error: the node may have moved, or another node may
-     * lead.
+     * Turns WRONG_CLUSTER and a refused handshake into retryable errors: the node may have moved,
+     * or another node may lead.
      */
     private static HadronException gone(String nodeId, Throwable error) {
         HadronException why = Calls.errorOf(error);
@@ -129,7 +130,7 @@ final class NodeLinks {
                                         + " is no longer at its address: "
                                         + why.fault().message()),
                         why)
-                : why;
+                : TlsFailures.retryable(why);
     }
 
     /** Returns the problem that a connected node has reported; null = none. */
@@ -202,6 +203,7 @@ final class NodeLinks {
         private final int first;
         private final @Nullable Connection last;
         private final CompletableFuture<Connection> result;
+        private boolean mayPass;
 
         Attempts(
                 List<NodeAddress> choices,
@@ -221,22 +223,34 @@ final class NodeLinks {
                             if (error == null) {
                                 result.complete(connection);
                             } else {
+                                mayPass |= Calls.errorOf(error).retryable();
                                 next(tried + 1, telling(failure, Calls.errorOf(error)));
                             }
                         });
             } else if (last != null || failure == null) {
                 result.complete(last);
             } else {
-                result.completeExceptionally(failure);
+                // A running client outlasts a bad certificate, as it outlasts a stopped node.
+                result.completeExceptionally(
+                        mayPass || !leadsTo.isEmpty() ? TlsFailures.retryable(failure) : failure);
             }
         }
 
         /**
          * Prefers earlier errors to WRONG_CLUSTER, which says nothing about this client's cluster.
+         * A refused handshake tells more than a retryable error, and less than a node's final
+         * answer.
          */
         private static HadronException telling(
                 @Nullable HadronException before, HadronException now) {
-            return before != null && now.code() == ErrorCode.WRONG_CLUSTER ? before : now;
+            if (before == null) {
+                return now;
+            }
+            boolean tellsLess =
+                    TlsFailures.isRefusal(now)
+                            ? !before.retryable()
+                            : now.retryable() && TlsFailures.isRefusal(before);
+            return tellsLess || now.code() == ErrorCode.WRONG_CLUSTER ? before : now;
         }
     }
 
@@ -273,7 +287,14 @@ final class NodeLinks {
                     before == null
                             ? MEMORY_NANOS
                             : Math.min(2 * before.memoryNanos, LONGEST_MEMORY_NANOS);
-            failed.put(address, new Failed(Calls.errorOf(error), System.nanoTime(), memory));
+            HadronException why = Calls.errorOf(error);
+            // Handshakes cost both sides far more than a refused TCP connection.
+            failed.put(
+                    address,
+                    new Failed(
+                            why,
+                            System.nanoTime(),
+                            TlsFailures.isRefusal(why) ? AWAY_NANOS : memory));
         }
     }
 

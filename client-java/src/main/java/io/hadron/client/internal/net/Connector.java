@@ -19,18 +19,24 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** Opens connections to nodes: TCP first, then the exchange of HELLO and WELCOME. */
+/**
+ * Opens connections to nodes: TCP first, then TLS if asked for, then the exchange of HELLO and
+ * WELCOME.
+ */
 public final class Connector {
     private static final Duration ATTEMPT = Duration.ofSeconds(5);
 
     private final Transport transport;
     private final ClientOptions options;
     private final KnownCluster cluster = new KnownCluster();
+    private final @Nullable ClientTls tls;
 
     public Connector(Transport transport, ClientOptions options) {
         this.transport = transport;
         this.options = options;
+        this.tls = options.tls() == null ? null : new ClientTls(options.tls());
     }
 
     /**
@@ -58,6 +64,7 @@ public final class Connector {
             List<InetSocketAddress> choices,
             CompletableFuture<Connection> result) {
         Hello hello = Handshake.hello(options.name(), token(), version());
+        CompletableFuture<Connection> opened = new CompletableFuture<>();
         FrameHandler handler =
                 new FrameHandler(
                         address.toString(),
@@ -65,7 +72,7 @@ public final class Connector {
                         attempt().toMillis(),
                         options.maxFrameBytes(),
                         cluster,
-                        result);
+                        opened);
         ChannelFuture connecting =
                 new Bootstrap()
                         .group(loop)
@@ -78,14 +85,54 @@ public final class Connector {
                         .option(
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new AdaptiveRecvByteBufAllocator(2048, 16_384, 65_536))
-                        .handler(handler)
+                        .handler(
+                                tls == null
+                                        ? handler
+                                        : new TlsOpening(
+                                                tls,
+                                                address,
+                                                attempt(),
+                                                handler,
+                                                opened::completeExceptionally))
                         .connect(choices.get(0));
+        opened.whenComplete((connection, error) -> {
+            if (error == null) {
+                result.complete(connection);
+            } else if (choices.size() > 1
+                    && error instanceof HadronException refusal
+                    && TlsFailures.isRefusal(refusal)) {
+                connectAfter(refusal, loop, address, choices.subList(1, choices.size()), result);
+            } else {
+                result.completeExceptionally(error);
+            }
+        });
         connecting.addListener(done -> {
             Throwable cause = done.cause();
             if (cause != null && choices.size() > 1) {
                 connect(loop, address, choices.subList(1, choices.size()), result);
             } else if (cause != null) {
                 result.completeExceptionally(unreachable(address, cause));
+            }
+        });
+    }
+
+    /**
+     * Other addresses of a name may be nodes with good certificates. If they fail too, the refusal
+     * tells the most.
+     */
+    private void connectAfter(
+            HadronException refusal,
+            EventLoop loop,
+            NodeAddress address,
+            List<InetSocketAddress> others,
+            CompletableFuture<Connection> result) {
+        CompletableFuture<Connection> next = new CompletableFuture<>();
+        connect(loop, address, others, next);
+        next.whenComplete((connection, error) -> {
+            if (error == null) {
+                result.complete(connection);
+            } else {
+                result.completeExceptionally(refusal);
             }
         });
     }
