@@ -8,11 +8,13 @@ public record ListenConfig(
         @Setting(value = "", doc = "Host that clients connect to; empty means listen.host.")
                 String advertisedHost,
         @Setting(value = "0", doc = "Port that clients connect to; 0 means the bound port.")
-                int advertisedPort) {
+                int advertisedPort,
+        @Section("TLS for clients. Connections between nodes need no certificate.") TlsConfig tls) {
     public ListenConfig {
         Checks.host("listen.host", host);
         Checks.port("listen.port", port);
         Checks.port("listen.advertisedPort", advertisedPort);
+        tls.check("listen.tls");
         if (!advertisedHost.isEmpty()) {
             Checks.host("listen.advertisedHost", advertisedHost);
         }

@@ -36,9 +36,17 @@ class ConfigTest {
                     "listen.port=7400",
                     "listen.advertisedHost=",
                     "listen.advertisedPort=0",
+                    "listen.tls.certificate=",
+                    "listen.tls.key=",
+                    "listen.tls.authorities=",
+                    "listen.tls.clients=none",
                     "admin.enabled=true",
                     "admin.host=127.0.0.1",
                     "admin.port=7480",
+                    "admin.tls.certificate=",
+                    "admin.tls.key=",
+                    "admin.tls.authorities=",
+                    "admin.tls.clients=none",
                     "peer.host=127.0.0.1",
                     "peer.port=7491",
                     "peer.advertised=",
@@ -134,7 +142,8 @@ class ConfigTest {
         ServerConfig config =
                 ConfigLoader.load(
                         file, Map.of("HADRON_LISTEN_PORT", "1", "HADRON_URL", "x", "PATH", "y"));
-        assertThat(config.listen()).isEqualTo(new ListenConfig("0.0.0.0", 1, "", 0));
+        assertThat(config.listen())
+                .isEqualTo(new ListenConfig("0.0.0.0", 1, "", 0, TlsConfig.NONE));
         assertThat(config.storage().syncInterval()).isEqualTo(Duration.ofSeconds(1));
         assertThat(
                         ConfigLoader.fromEnvironment(Map.of("HADRON_LIMITS_MAX_REQUESTS", "5"))
