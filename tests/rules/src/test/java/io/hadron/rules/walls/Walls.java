@@ -127,6 +127,7 @@ final class Walls {
                                             "io.hadron.server.network..",
                                             "io.hadron.server.peer..",
                                             "io.hadron.server.admin..",
+                                            "io.hadron.server.tls..",
                                             "io.hadron.client.internal..")),
                             Map.entry("org.snakeyaml..", List.of("io.hadron.ddl..")),
                             Map.entry("com.github.luben..", List.of("io.hadron.proto..")),

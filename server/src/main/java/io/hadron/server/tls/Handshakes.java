@@ -1,0 +1,51 @@
+package io.hadron.server.tls;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs the slow steps of handshakes on at most half of the processors, away from the event loops.
+ */
+public final class Handshakes {
+    private static final int MAX_WAITING = 4096;
+    private static final long CLOSE_MS = 500;
+    private static final Executor WORKERS = workers();
+
+    private Handshakes() {}
+
+    /** Makes the handler of one connection. A zero timeout leaves the time limit to the caller. */
+    public static SslHandler handler(SslContext context, Channel channel, Duration timeout) {
+        Executor whileOpen =
+                step ->
+                        WORKERS.execute(() -> {
+                            if (channel.isOpen()) {
+                                step.run();
+                            }
+                        });
+        SslHandler handler = context.newHandler(channel.alloc(), whileOpen);
+        handler.setHandshakeTimeoutMillis(timeout.toMillis());
+        handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MS);
+        return handler;
+    }
+
+    private static Executor workers() {
+        int threads = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(
+                        threads,
+                        threads,
+                        10,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(MAX_WAITING),
+                        new DefaultThreadFactory("hadron-tls", true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+}
