@@ -11,6 +11,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
+import io.hadron.proto.TransactionIds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,7 +126,8 @@ public final class Recoveries {
                 + " does not have, even if they were acknowledged; acks and positions of"
                 + " consumer groups return to its state; stages of pipelines may run twice"
                 + (wanted.keySet().stream()
-                                .anyMatch(partition -> partition.stream().startsWith("_hadron/"))
+                                .anyMatch(partition ->
+                                        partition.stream().equals(TransactionIds.STREAM))
                         ? "; recent transactions may remain in part"
                         : "");
     }

@@ -1,7 +1,7 @@
 package io.hadron.server.api;
 
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.planner.TransactionStream;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeInfo;
@@ -59,7 +59,7 @@ final class ClusterAnswers {
         }
         if (request.getStreamsCount() == 0) {
             view.streams().stream()
-                    .filter(stream -> !stream.name().equals(TransactionStream.NAME))
+                    .filter(stream -> !SystemStreams.contains(stream.name()))
                     .filter(listed)
                     .forEach(stream -> response.addStreams(stream(view, stream)));
         }

@@ -9,7 +9,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.HeapRoom;
 import io.hadron.core.cluster.planner.RecoveryLosses;
-import io.hadron.core.cluster.planner.TransactionStream;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
@@ -140,7 +140,7 @@ final class NodeAnswers {
                             .setAdvice("Send the request to another node, with --url.")
                             .build());
         }
-        before = withoutTransactionReplicas(before, id);
+        before = withoutSystemReplicas(before, id);
         NodeRemoveResponse.Builder response = NodeRemoveResponse.newBuilder();
         if (before.node(id) != null) {
             OnlyCopies.of(before, id).forEach(copy -> response.addLost(copy.name()));
@@ -162,15 +162,15 @@ final class NodeAnswers {
     }
 
     /**
-     * Takes the replicas of the transaction controllers from a drained node, if no other node has
-     * room for them.
+     * Takes the replicas of the system streams from a drained node, if no other node has room for
+     * them.
      */
-    private MetadataView withoutTransactionReplicas(MetadataView before, NodeId id)
+    private MetadataView withoutSystemReplicas(MetadataView before, NodeId id)
             throws RequestFailure, InterruptedException {
-        if (!TransactionStream.aloneKeeps(before, id)) {
+        if (!SystemStreams.aloneKeep(before, id)) {
             return before;
         }
-        ChangeSet fewer = TransactionStream.beforeRemoval(before);
+        ChangeSet fewer = SystemStreams.beforeRemoval(before);
         if (fewer != null
                 && commands.send(
                                 MetadataCommand.ApplyChangeSet.of(
@@ -180,7 +180,7 @@ final class NodeAnswers {
         }
         long deadline = System.nanoTime() + LEAVE_NANOS;
         MetadataView now = metadata.fresh();
-        while (TransactionStream.aloneKeeps(now, id) && System.nanoTime() - deadline < 0) {
+        while (SystemStreams.aloneKeep(now, id) && System.nanoTime() - deadline < 0) {
             TimeUnit.MILLISECONDS.sleep(LEAVE_AGAIN_MS);
             now = metadata.fresh();
         }

@@ -11,7 +11,7 @@ import io.hadron.core.cluster.leadership.AwaitedNodes;
 import io.hadron.core.cluster.leadership.TermRests;
 import io.hadron.core.cluster.placement.HeapRoom;
 import io.hadron.core.cluster.placement.Rebalancer;
-import io.hadron.core.cluster.planner.TransactionStream;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
@@ -65,7 +65,7 @@ final class ClusterDuties implements AutoCloseable {
     private final AwaitedNodes awaited = new AwaitedNodes();
     private CompletableFuture<?> seating = CompletableFuture.completedFuture(null);
 
-    /** The last change of the number of replicas of the transaction controllers. */
+    /** The last change of the number of replicas of the system streams. */
     private CompletableFuture<?> adapting = CompletableFuture.completedFuture(null);
 
     private volatile boolean stopped;
@@ -128,7 +128,7 @@ final class ClusterDuties implements AutoCloseable {
             return;
         }
         MetadataView view = controller.current();
-        ChangeSet replicas = TransactionStream.adaptation(view);
+        ChangeSet replicas = SystemStreams.adaptation(view);
         if (replicas != null && adapting.isDone()) {
             adapting =
                     controller

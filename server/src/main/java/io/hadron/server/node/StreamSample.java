@@ -3,6 +3,7 @@ package io.hadron.server.node;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.server.metrics.PerStreamCollector.HeldStream;
 import io.hadron.storage.Store;
@@ -18,7 +19,7 @@ record StreamSample(Partitions partitions, Store store) implements Supplier<List
         Map<QualifiedName, HeldStream> streams = new HashMap<>();
         for (StreamController partition : partitions.all()) {
             PartitionPlace place = partition.place();
-            if (!place.holdsDecisions()) {
+            if (!SystemStreams.contains(place.name())) {
                 long bytes =
                         partition.isServing()
                                 ? store.bounds(partition.log().group()).sizeBytes()

@@ -43,7 +43,7 @@ public final class RecoveryLosses {
     }
 
     private static void addUsers(List<String> losses, MetadataView view, StreamInfo stream) {
-        if (view.stream(TransactionStream.NAME) != null) {
+        if (view.stream(TransactionStream.NAME) != null && !SystemStreams.contains(stream.name())) {
             losses.add("recent transactions may remain in part");
         }
         if (stream.spec().dedupe() != null) {
