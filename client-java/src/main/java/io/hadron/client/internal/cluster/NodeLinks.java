@@ -249,7 +249,7 @@ final class NodeLinks {
             boolean tellsLess =
                     TlsFailures.isRefusal(now)
                             ? !before.retryable()
-                            : now.retryable() && TlsFailures.isRefusal(before);
+                            : now.retryable() && before instanceof HadronException.Unauthorized;
             return tellsLess || now.code() == ErrorCode.WRONG_CLUSTER ? before : now;
         }
     }

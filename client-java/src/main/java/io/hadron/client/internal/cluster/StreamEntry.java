@@ -71,6 +71,9 @@ final class StreamEntry {
         if (now == null) {
             throw Failures.of(ErrorCode.UNKNOWN_STREAM, "there is no stream " + name);
         }
+        if (!listeners.isEmpty()) {
+            watch.start(); // a refusal may have stopped it
+        }
         return now;
     }
 

@@ -138,10 +138,10 @@ final class StreamWatch {
                     if (mine != life || !wanted) {
                         return;
                     }
-                    if (failure != null) {
-                        later();
-                    } else {
+                    if (failure == null) {
                         open(found, mine);
+                    } else if (!stopsAt(Calls.errorOf(failure))) {
+                        later();
                     }
                 });
     }
@@ -156,6 +156,17 @@ final class StreamWatch {
                         TIMEOUT,
                         handler,
                         handler);
+    }
+
+    /** Stops after a refusal. The users of the stream get it for their own requests. */
+    private boolean stopsAt(HadronException error) {
+        boolean refused = error instanceof HadronException.Unauthorized;
+        if (refused) {
+            connection = null;
+            stop();
+            lane.doubt(stream);
+        }
+        return refused;
     }
 
     private void later() {
@@ -207,7 +218,7 @@ final class StreamWatch {
 
         @Override
         public void failed(HadronException error) {
-            if (mine == life) {
+            if (mine == life && !stopsAt(error)) {
                 if (error.code() == ErrorCode.UNKNOWN_METHOD) {
                     unsupported = true;
                     stop();
@@ -223,7 +234,7 @@ final class StreamWatch {
 
         @Override
         public void ended(HadronException why) {
-            if (mine == life) {
+            if (mine == life && !stopsAt(why)) {
                 // The channel was up to date until now, so ask another node without a pause. Avoid
                 // the same node: it may be isolated.
                 Connection there = connection;

@@ -139,7 +139,16 @@ final class GroupConsumer implements Consumer {
         lane.unlisten(options.stream(), learn);
         inbox.end(why);
         joined.completeExceptionally(why);
-        ended.completeExceptionally(why);
+        if (ended.completeExceptionally(why) && why instanceof HadronException.Unauthorized) {
+            // One node alone may have refused. The others must not keep messages for this member.
+            lane.loop().execute(this::leave);
+        }
+    }
+
+    private void leave() {
+        for (DeliveryChannel channel : channels) {
+            channel.whenSettled(() -> channel.close(Duration.ofSeconds(5), () -> {}));
+        }
     }
 
     /**
@@ -163,9 +172,7 @@ final class GroupConsumer implements Consumer {
         lane.loop()
                 .execute(() -> {
                     end(why);
-                    for (DeliveryChannel channel : channels) {
-                        channel.whenSettled(() -> channel.close(Duration.ofSeconds(5), () -> {}));
-                    }
+                    leave();
                 });
     }
 

@@ -52,6 +52,7 @@ final class RunningWorker implements StageWorker, HandlerOwner {
     private final Wait wait;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<Void> result = ended.copy();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final List<StageChannel> channels = new ArrayList<>();
     private final Set<TimedTask> running = ConcurrentHashMap.newKeySet();
@@ -237,9 +238,19 @@ final class RunningWorker implements StageWorker, HandlerOwner {
         started.complete(null);
     }
 
+    /** Reports an obstacle. A refusal ends the worker, since waiting does not help. */
     void notNow(HadronException error) {
         lastError = error;
-        if (!closing.get()) {
+        if (closing.get()) {
+            return;
+        }
+        if (error instanceof HadronException.Unauthorized) {
+            if (!started.completeExceptionally(error) || lane.options().lazy()) {
+                settings.reports().report("working on " + settings, error);
+            }
+            result.completeExceptionally(error);
+            close();
+        } else {
             wait.meets(error, Wait.NO_LIMIT);
         }
     }
@@ -318,7 +329,7 @@ final class RunningWorker implements StageWorker, HandlerOwner {
     @Override
     public boolean await(Duration timeout) throws InterruptedException {
         lane.refuseOnClientThread("await()");
-        return Calls.awaitEnd(ended, timeout);
+        return Calls.awaitEnd(result, timeout);
     }
 
     @Override

@@ -213,6 +213,9 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
         }
         lastError = error;
         if (!error.retryable()) {
+            if (error instanceof HadronException.Unauthorized && by.equals(route)) {
+                route = null; // the next search brings the pushed metadata back
+            }
             batches.refused(batch, error);
             return;
         }

@@ -189,10 +189,35 @@ final class TopicSender {
                         connecting = false;
                         wait.over(true);
                         send(connection);
+                    } else if (Calls.errorOf(error) instanceof HadronException.Unauthorized why) {
+                        connecting = false;
+                        wait.over(false);
+                        drop(why);
                     } else {
                         pause(Calls.errorOf(error));
                     }
                 });
+    }
+
+    /** Drops the waiting messages, since no node accepts this client. The next flush throws. */
+    private void drop(HadronException why) {
+        boolean first = false;
+        lock.lock();
+        try {
+            for (Chunk chunk = next(); chunk != null; chunk = next()) {
+                answered++;
+                heldBytes -= chunk.bytes.capacity();
+                // An earlier failure stays, because its outcome may be unknown.
+                first |= failure == null;
+                failure = failure == null ? why : failure;
+            }
+            progress.signalAll();
+        } finally {
+            lock.unlock();
+        }
+        if (first) {
+            lane.notices().tell("topic messages are dropped: " + why.getMessage());
+        }
     }
 
     private void pause(HadronException why) {

@@ -69,14 +69,16 @@ final class TopicSubscription implements Subscription, HandlerOwner {
                                         : link.get().thenCompose(this::open))
                 .whenComplete((done, failure) -> {
                     if (failure != null && !closed.get()) {
-                        ended.completeExceptionally(Calls.errorOf(failure));
-                        if (patient) {
-                            reports.report(
-                                    "the subscription to " + request.getPattern() + " has ended",
-                                    Calls.errorOf(failure));
-                        }
+                        fail(Calls.errorOf(failure), patient);
                     }
                 });
+    }
+
+    private void fail(HadronException why, boolean report) {
+        ended.completeExceptionally(why);
+        if (report) {
+            reports.report("the subscription to " + request.getPattern() + " has ended", why);
+        }
     }
 
     private CompletableFuture<Void> open(Connection connection) {
@@ -118,6 +120,10 @@ final class TopicSubscription implements Subscription, HandlerOwner {
         public void ended(HadronException why) {
             if (current == this && !closed.get()) {
                 current = null;
+                if (why instanceof HadronException.Unauthorized) {
+                    fail(why, true);
+                    return;
+                }
                 lane.notices()
                         .tell(
                                 "messages of "
