@@ -20,6 +20,7 @@ import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.HandlerOwner;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.Notices;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.consume.ReadRequest;
 import io.hadron.client.internal.consume.SubscriptionRequest;
@@ -83,7 +84,8 @@ public final class ClientRuntime implements HadronClient {
 
     public static HadronClient connect(ClientOptions options) {
         Transport transport = Transport.best();
-        Connector connector = new Connector(transport, options);
+        Connector connector =
+                new Connector(transport, options, new Notices(options.notices())::tell);
         EventLoopGroup loops = transport.eventLoops(options.eventLoops());
         List<Lane> lanes = new ArrayList<>();
         for (int i = 0; i < options.eventLoops(); i++) {

@@ -36,6 +36,7 @@ public final class Lane {
 
     private final EventLoop loop;
     private final ClientOptions options;
+    private final Connector connector;
     private final NodeLinks links;
     private final MetadataCache metadata;
     private final SplittableRandom random;
@@ -47,11 +48,17 @@ public final class Lane {
     public Lane(EventLoop loop, Connector connector, ClientOptions options, long seed) {
         this.loop = loop;
         this.options = options;
+        this.connector = connector;
         this.notices = new Notices(options.notices());
         this.clock = EventClock.of(options.addresses());
         this.random = new SplittableRandom(seed);
         this.links = new NodeLinks(loop, connector, options.addresses());
         this.metadata = new MetadataCache(this);
+    }
+
+    /** Returns a lane whose connections present a password. The caller closes it. Any thread. */
+    public Lane withPassword(String user, String password) {
+        return new Lane(loop, connector.withPassword(user, password), options, System.nanoTime());
     }
 
     /** Any thread. */
@@ -352,6 +359,7 @@ public final class Lane {
             closed = true;
             metadata.close();
             links.close(closedError());
+            connector.close();
             codec.close();
         }
     }

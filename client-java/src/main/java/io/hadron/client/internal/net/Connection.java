@@ -54,6 +54,7 @@ public final class Connection {
     private long lastCorrelation;
     private boolean flushScheduled;
     private boolean wroteSinceBeat;
+    private boolean outlivesToken;
     private long lastReadNanos = System.nanoTime();
     private long lastPingNanos = lastReadNanos;
     private @Nullable HadronException trouble;
@@ -259,7 +260,10 @@ public final class Connection {
         long correlation = frame.head().correlation();
         HadronException error = Failures.of(frame.header(Failure.parser()));
         if (correlation == 0) {
-            close(error);
+            close(
+                    outlivesToken && error.code() == ErrorCode.UNAUTHORIZED
+                            ? Failures.of(ErrorCode.CONNECTION_LOST, error.fault().message())
+                            : error);
             return;
         }
         Pending request = pending.remove(correlation);
@@ -343,6 +347,11 @@ public final class Connection {
                                             + " in time"),
                             trouble));
         }
+    }
+
+    /** Makes the end of the token a retryable failure: the next connection may have a new one. */
+    void outliveToken() {
+        outlivesToken = true;
     }
 
     void heard() {

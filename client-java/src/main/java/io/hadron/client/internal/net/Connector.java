@@ -1,6 +1,5 @@
 package io.hadron.client.internal.net;
 
-import com.google.protobuf.ByteString;
 import io.hadron.client.ClientOptions;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
@@ -15,10 +14,10 @@ import io.netty.channel.EventLoop;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +29,34 @@ public final class Connector {
 
     private final Transport transport;
     private final ClientOptions options;
-    private final KnownCluster cluster = new KnownCluster();
+    private final KnownCluster cluster;
+    private final Credential credential;
     private final @Nullable ClientTls tls;
 
-    public Connector(Transport transport, ClientOptions options) {
+    public Connector(Transport transport, ClientOptions options, Consumer<String> notices) {
         this.transport = transport;
         this.options = options;
         this.tls = options.tls() == null ? null : new ClientTls(options.tls());
+        this.cluster = new KnownCluster();
+        this.credential = Credential.of(options, notices);
+    }
+
+    private Connector(Connector other, Credential credential) {
+        this.transport = other.transport;
+        this.options = other.options;
+        this.tls = other.tls;
+        this.cluster = other.cluster;
+        this.credential = credential;
+    }
+
+    /** Returns a connector to the same cluster that presents a password. */
+    public Connector withPassword(String user, String password) {
+        return new Connector(this, credential.withPassword(user, password));
+    }
+
+    /** Stops calling the token source. */
+    public void close() {
+        credential.close();
     }
 
     /**
@@ -44,13 +64,17 @@ public final class Connector {
      * addresses, they are tried in order.
      */
     public CompletableFuture<Connection> connect(EventLoop loop, NodeAddress address) {
+        return credential.present(loop, hello -> dial(loop, address, hello));
+    }
+
+    private CompletableFuture<Connection> dial(EventLoop loop, NodeAddress address, Hello hello) {
         CompletableFuture<Connection> result = new CompletableFuture<>();
         DefaultAddressResolverGroup.INSTANCE
                 .getResolver(loop)
                 .resolveAll(InetSocketAddress.createUnresolved(address.host(), address.port()))
                 .addListener((Future<List<InetSocketAddress>> found) -> {
                     if (found.isSuccess()) {
-                        connect(loop, address, found.getNow(), result);
+                        connect(loop, address, hello, found.getNow(), result);
                     } else {
                         result.completeExceptionally(unreachable(address, found.cause()));
                     }
@@ -61,9 +85,10 @@ public final class Connector {
     private void connect(
             EventLoop loop,
             NodeAddress address,
+            Hello hello,
             List<InetSocketAddress> choices,
             CompletableFuture<Connection> result) {
-        Hello hello = Handshake.hello(options.name(), token(), version());
+
         CompletableFuture<Connection> opened = new CompletableFuture<>();
         FrameHandler handler =
                 new FrameHandler(
@@ -101,7 +126,8 @@ public final class Connector {
             } else if (choices.size() > 1
                     && error instanceof HadronException refusal
                     && TlsFailures.isRefusal(refusal)) {
-                connectAfter(refusal, loop, address, choices.subList(1, choices.size()), result);
+                connectAfter(
+                        refusal, loop, address, hello, choices.subList(1, choices.size()), result);
             } else {
                 result.completeExceptionally(error);
             }
@@ -109,7 +135,7 @@ public final class Connector {
         connecting.addListener(done -> {
             Throwable cause = done.cause();
             if (cause != null && choices.size() > 1) {
-                connect(loop, address, choices.subList(1, choices.size()), result);
+                connect(loop, address, hello, choices.subList(1, choices.size()), result);
             } else if (cause != null) {
                 result.completeExceptionally(unreachable(address, cause));
             }
@@ -124,10 +150,11 @@ public final class Connector {
             HadronException refusal,
             EventLoop loop,
             NodeAddress address,
+            Hello hello,
             List<InetSocketAddress> others,
             CompletableFuture<Connection> result) {
         CompletableFuture<Connection> next = new CompletableFuture<>();
-        connect(loop, address, others, next);
+        connect(loop, address, hello, others, next);
         next.whenComplete((connection, error) -> {
             if (error == null) {
                 result.complete(connection);
@@ -139,18 +166,6 @@ public final class Connector {
 
     private Duration attempt() {
         return ATTEMPT.compareTo(options.connectTimeout()) < 0 ? ATTEMPT : options.connectTimeout();
-    }
-
-    private ByteString token() {
-        String token = options.token();
-        return token == null
-                ? ByteString.EMPTY
-                : ByteString.copyFrom(token, StandardCharsets.UTF_8);
-    }
-
-    private static String version() {
-        String version = Connector.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 
     private static HadronException unreachable(NodeAddress address, Throwable cause) {

@@ -23,6 +23,7 @@ final class Handshake {
                 .setClientName(name)
                 .setClientVersion(version)
                 .setToken(token)
+                .setKnowsForbidden(true)
                 .build();
     }
 

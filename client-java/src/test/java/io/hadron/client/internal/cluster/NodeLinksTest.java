@@ -30,7 +30,10 @@ class NodeLinksTest {
                     ClientOptions.of("hadron://127.0.0.1:" + refusing.getLocalPort());
             EventLoop loop = loops.next();
             NodeLinks links =
-                    new NodeLinks(loop, new Connector(Transport.NIO, options), options.addresses());
+                    new NodeLinks(
+                            loop,
+                            new Connector(Transport.NIO, options, notice -> {}),
+                            options.addresses());
             Set<Throwable> errors = new HashSet<>(Set.of(failure(loop, links)));
             long begun = System.nanoTime();
 
