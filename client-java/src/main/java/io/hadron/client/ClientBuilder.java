@@ -1,9 +1,13 @@
 package io.hadron.client;
 
+import io.hadron.client.admin.LoginSession;
+import io.hadron.client.internal.text.TokenFile;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds {@link ClientOptions} and connects. Not thread-safe. */
@@ -11,6 +15,7 @@ public final class ClientBuilder {
     private final ClientOptions defaults;
     private String name;
     private @Nullable String token;
+    private @Nullable Supplier<String> tokenSource;
     private Duration connectTimeout;
     private Duration requestTimeout;
     private int eventLoops;
@@ -24,6 +29,7 @@ public final class ClientBuilder {
         this.defaults = defaults;
         name = defaults.name();
         token = defaults.token();
+        tokenSource = defaults.tokenSource();
         connectTimeout = defaults.connectTimeout();
         requestTimeout = defaults.requestTimeout();
         eventLoops = defaults.eventLoops();
@@ -43,10 +49,31 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Sets the access token; null sends none. No released node checks it yet. */
+    /** Sets a fixed access token, in place of any token source; null sends none. */
     public ClientBuilder token(@Nullable String value) {
         token = value;
+        tokenSource = null;
         return this;
+    }
+
+    /**
+     * Sets a source of access tokens, in place of a fixed token. Open connections switch to each
+     * new token of the same caller, so subscriptions and transactions go on.
+     *
+     * <p>The client asks the source before its first connection, after a refusal, once a minute,
+     * and more often as the token nears its end. The source runs on its own thread and may block;
+     * it is interrupted after the connect timeout. If the first call fails, {@link #connect} throws
+     * {@link HadronException.Unauthorized}. Later failures are notices, and the last token stays.
+     */
+    public ClientBuilder tokenSource(Supplier<String> value) {
+        tokenSource = Objects.requireNonNull(value, "tokenSource");
+        token = null;
+        return this;
+    }
+
+    /** Uses a file as the {@link #tokenSource token source}, and reads it about once a second. */
+    public ClientBuilder tokenFile(Path file) {
+        return tokenSource(new TokenFile(Objects.requireNonNull(file, "file")));
     }
 
     /**
@@ -141,16 +168,28 @@ public final class ClientBuilder {
                 lazy,
                 interceptors,
                 tls,
-                defaults.tokenSource());
+                tokenSource);
     }
 
     /**
      * Connects with these options.
      *
      * @throws HadronException.Unavailable if no node answers within the connect timeout
+     * @throws HadronException.Unauthorized if the token is missing or refused
      * @throws IllegalArgumentException if a value is out of its range
      */
     public HadronClient connect() {
         return HadronClient.connect(options());
+    }
+
+    /**
+     * Starts a session for a user, with a short connection. Give its secret to {@link #token}.
+     *
+     * @throws HadronException.Unauthorized if the name or the password is wrong
+     */
+    public LoginSession login(String user, String password) {
+        try (HadronClient client = new ClientBuilder(options()).token(null).lazy(true).connect()) {
+            return client.admin().access().login(user, password);
+        }
     }
 }

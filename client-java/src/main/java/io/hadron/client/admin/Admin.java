@@ -31,6 +31,11 @@ public interface Admin {
      */
     ChangeResult apply(ChangeSet changes);
 
+    /** Returns the API for access tokens, users and sessions. */
+    default AccessAdmin access() {
+        throw new UnsupportedOperationException("this client has no tokens and users");
+    }
+
     /** Returns the API for pipelines and their instances. */
     default PipelineAdmin pipelines() {
         throw new UnsupportedOperationException("this client has no pipelines");

@@ -1,6 +1,7 @@
 package io.hadron.client.internal.admin;
 
 import io.hadron.client.StartAt;
+import io.hadron.client.admin.AccessAdmin;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.AuditEntry;
 import io.hadron.client.admin.ChangeResult;
@@ -66,6 +67,11 @@ public final class AdminCalls implements Admin {
     @Override
     public PipelineAdmin pipelines() {
         return new PipelineCalls(lane);
+    }
+
+    @Override
+    public AccessAdmin access() {
+        return new AccessCalls(lane);
     }
 
     @Override
