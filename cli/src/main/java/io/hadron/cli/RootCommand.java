@@ -1,6 +1,7 @@
 package io.hadron.cli;
 
 import io.hadron.cli.output.Format;
+import io.hadron.cli.session.Credentials;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.GlobalOptions;
 import java.time.Duration;
@@ -46,15 +47,43 @@ final class RootCommand implements GlobalOptions.Source {
             names = "--url",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description = "hadron://HOST:PORT[,...]; also HADRON_URL.")
+            description = "hadron[+tls]://HOST:PORT[,...]; also HADRON_URL.")
     private @Nullable String url;
 
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
             scope = ScopeType.INHERIT,
-            description = "Access token; also HADRON_TOKEN. Nodes do not check it yet.")
+            description = "Access token; also HADRON_TOKEN.")
     private @Nullable String token;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "File with the access token; also HADRON_TOKEN_FILE.")
+    private @Nullable String tokenFile;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Trusted authorities, as PEM; also HADRON_CA.")
+    private @Nullable String ca;
+
+    @Option(
+            names = "--client-cert",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Client certificate, as PEM; also HADRON_CLIENT_CERT.")
+    private @Nullable String clientCert;
+
+    @Option(
+            names = "--client-key",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Its private key; also HADRON_CLIENT_KEY.")
+    private @Nullable String clientKey;
 
     @Option(
             names = {"-h", "--help"},
@@ -82,6 +111,13 @@ final class RootCommand implements GlobalOptions.Source {
 
     @Override
     public GlobalOptions globalOptions() {
-        return new GlobalOptions(format, url, token, context, namespace, timeout);
+        Credentials credentials =
+                new Credentials(
+                        token,
+                        Credentials.path(env, tokenFile),
+                        Credentials.path(env, ca),
+                        Credentials.path(env, clientCert),
+                        Credentials.path(env, clientKey));
+        return new GlobalOptions(format, url, credentials, context, namespace, timeout);
     }
 }

@@ -37,7 +37,12 @@ final class UsageFailures implements IParameterExceptionHandler {
         FailureReport report = new FailureReport(env);
         if (failure instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
-            String word = unmatched.getUnmatched().getFirst();
+            // A mistyped option must not put its secret into a log.
+            String word =
+                    unmatched
+                            .getUnmatched()
+                            .getFirst()
+                            .replaceFirst("(?s)^(--(?:tok|pass)[^=]*)=.*", "$1");
             // Values may begin with a hyphen, for instance negative numbers.
             boolean text =
                     word.startsWith("-")

@@ -101,13 +101,8 @@ public final class OutboxCommand {
         void run(Session session, OutboxConfig config) {
             try (StopSignal _ = new StopSignal();
                     HadronClient client =
-                            HadronClient.builder(session.target().url())
-                                    .name("hadron-outbox")
-                                    .token(session.target().token())
-                                    .requestTimeout(session.timeout())
-                                    .onNotice(session::say)
-                                    .lazy(true)
-                                    .connect()) {
+                            session.connect(builder ->
+                                    builder.name("hadron-outbox").lazy(true).connect())) {
                 new Connector(config, client, session.target().namespace(), session::say).run();
             }
         }

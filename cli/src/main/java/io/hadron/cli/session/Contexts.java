@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +28,28 @@ public final class Contexts {
     private final Map<String, Context> all = new TreeMap<>();
     private @Nullable String current;
 
-    /** The settings of a cluster; null = not set. */
+    /**
+     * The settings of a cluster; null = not set.
+     *
+     * @param login the token of a session. It hides the token of the credentials until the logout
+     */
     public record Context(
-            @Nullable String url, @Nullable String token, @Nullable String namespace) {}
+            @Nullable String url,
+            Credentials credentials,
+            @Nullable String namespace,
+            @Nullable String login) {
+        public static final Context EMPTY = new Context(null, Credentials.NONE, null, null);
+
+        /** Returns the credentials that commands present. */
+        public Credentials presented() {
+            return login == null ? credentials : credentials.withToken(login);
+        }
+
+        @Override
+        public String toString() {
+            return "context of " + url;
+        }
+    }
 
     private Contexts(Path file) {
         this.file = file;
@@ -48,8 +68,14 @@ public final class Contexts {
             contexts.read(Json.parse(FileText.decode(Files.readAllBytes(contexts.file))));
             return contexts;
         } catch (JsonProcessingException e) {
+            // The parser's message may quote a token.
             throw contexts.unreadable(
-                    "line " + e.getLocation().getLineNr() + ": " + e.getOriginalMessage(), e);
+                    "line "
+                            + e.getLocation().getLineNr()
+                            + ", column "
+                            + e.getLocation().getColumnNr()
+                            + " is not valid JSON",
+                    null);
         } catch (IllegalArgumentException e) {
             throw contexts.unreadable(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -84,9 +110,32 @@ public final class Contexts {
                     entry.getKey(),
                     new Context(
                             Json.text(node, "url"),
-                            Json.text(node, "token"),
-                            Json.text(node, "namespace")));
+                            new Credentials(
+                                    Json.text(node, "token"),
+                                    path(node, "tokenFile"),
+                                    path(node, "ca"),
+                                    path(node, "clientCert"),
+                                    path(node, "clientKey")),
+                            Json.text(node, "namespace"),
+                            Json.text(node, "login")));
         }
+    }
+
+    private @Nullable Path path(JsonNode node, String field) {
+        String text = Json.text(node, field);
+        return text == null ? null : file.toAbsolutePath().resolveSibling(text);
+    }
+
+    private static void write(Context context, ObjectNode node) {
+        Credentials credentials = context.credentials();
+        node.put("url", context.url())
+                .put("token", credentials.token())
+                .put("namespace", context.namespace())
+                .put("tokenFile", Objects.toString(credentials.tokenFile(), null))
+                .put("ca", Objects.toString(credentials.ca(), null))
+                .put("clientCert", Objects.toString(credentials.clientCert(), null))
+                .put("clientKey", Objects.toString(credentials.clientKey(), null))
+                .put("login", context.login());
     }
 
     /** Replaces the file atomically. */
@@ -94,11 +143,7 @@ public final class Contexts {
         ObjectNode root = Json.object();
         root.put("current", current);
         ObjectNode nodes = root.putObject("contexts");
-        all.forEach((name, context) ->
-                nodes.putObject(name)
-                        .put("url", context.url())
-                        .put("token", context.token())
-                        .put("namespace", context.namespace()));
+        all.forEach((name, context) -> write(context, nodes.putObject(name)));
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null) {
             throw new IOException(file + " is not a file in a directory");

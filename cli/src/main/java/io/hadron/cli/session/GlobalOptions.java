@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public record GlobalOptions(
         @Nullable Format format,
         @Nullable String url,
-        @Nullable String token,
+        Credentials credentials,
         @Nullable String context,
         @Nullable String namespace,
         @Nullable Duration timeout) {

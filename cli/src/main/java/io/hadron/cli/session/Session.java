@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.output.Output;
 import io.hadron.cli.output.Progress;
 import io.hadron.cli.output.Table;
+import io.hadron.client.ClientBuilder;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectRef;
@@ -13,11 +14,13 @@ import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.Suggestions;
+import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,24 +91,21 @@ public final class Session implements Call, AutoCloseable {
     public HadronClient client() {
         HadronClient open = client;
         if (open == null) {
-            Duration given = options.timeout();
-            open = connect(given == null ? CONNECT_TIMEOUT : given);
+            open = connect(ClientBuilder::connect);
             client = open;
         }
         return open;
     }
 
-    private HadronClient connect(Duration timeout) {
+    /** Runs a step that connects to the target, and explains its failure. */
+    public <T> T connect(Function<ClientBuilder, T> step) {
         Target to = target();
         try {
-            return HadronClient.builder(to.url())
-                    .name("hadron-cli")
-                    .token(to.token())
-                    .connectTimeout(timeout)
-                    .requestTimeout(timeout())
-                    .onNotice(this::say)
-                    .connect();
+            return step.apply(builder(to));
         } catch (HadronException.Unavailable | HadronException.TimedOut e) {
+            if (e.code() == ErrorCode.OVERLOADED || e.code() == ErrorCode.CONTROLLER_UNAVAILABLE) {
+                throw e; // a node has answered
+            }
             throw new OperationFailure(
                     FailureKind.UNAVAILABLE,
                     "no node answers at "
@@ -118,6 +118,17 @@ public final class Session implements Call, AutoCloseable {
                             + " or hadron"
                             + " context use NAME; hadron doctor checks the environment",
                     e);
+        }
+    }
+
+    private ClientBuilder builder(Target to) {
+        try {
+            return to.credentials()
+                    .builder(to.url())
+                    .name("hadron-cli")
+                    .connectTimeout(Objects.requireNonNullElse(options.timeout(), CONNECT_TIMEOUT))
+                    .requestTimeout(timeout())
+                    .onNotice(this::say);
         } catch (HadronException.Invalid e) {
             throw new OperationFailure(
                     FailureKind.USAGE,

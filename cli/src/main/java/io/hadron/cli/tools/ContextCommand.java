@@ -5,8 +5,10 @@ import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Contexts;
+import io.hadron.cli.session.Credentials;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.cli.session.Target;
 import io.hadron.client.ClientOptions;
 import io.hadron.client.HadronException;
 import io.hadron.core.model.Names;
@@ -17,6 +19,7 @@ import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -54,7 +57,7 @@ public final class ContextCommand {
                                             .put("current", name.equals(contexts.current()))
                                             .put("url", context.url())
                                             .put("namespace", context.namespace())
-                                            .put("hasToken", context.token() != null)));
+                                            .put("hasToken", context.presented().hasToken())));
             session.output().rows(rows, TABLE);
             return ExitCode.OK;
         }
@@ -79,7 +82,7 @@ public final class ContextCommand {
     @Command(
             name = "set",
             description = {
-                "Create or change a context from --url, --token and --namespace. The first context"
+                "Create or change a context from --url, --namespace, and the options for tokens and TLS. The first context"
                         + " becomes the current one.",
                 "hadron context set prod --url hadron://a:7400,b:7400 --namespace shop"
             })
@@ -91,7 +94,7 @@ public final class ContextCommand {
         protected int run(Session session) throws IOException {
             ObjectNames.check("context", name, Names.objectProblem(name));
             String url = session.options().url();
-            String token = session.options().token();
+            Credentials given = session.options().credentials();
             String namespace = session.options().namespace();
             Contexts contexts = Contexts.load(session.env());
             Contexts.Context before = contexts.all().get(name);
@@ -104,19 +107,29 @@ public final class ContextCommand {
             if (namespace != null) {
                 ObjectNames.check("namespace", namespace, Names.namespaceProblem(namespace));
             }
-            Contexts.Context old = before == null ? new Contexts.Context(null, null, null) : before;
+            Contexts.Context old = before == null ? Contexts.Context.EMPTY : before;
+            String oldUrl = Objects.requireNonNullElse(old.url(), Target.DEFAULT_URL);
+            given.requireFit(url == null ? oldUrl : url);
+            boolean keepsLogin = !given.hasToken() && (url == null || Target.isWithin(url, oldUrl));
             contexts.all()
                     .put(
                             name,
                             new Contexts.Context(
                                     url == null ? old.url() : url,
-                                    token == null ? old.token() : token,
-                                    namespace == null ? old.namespace() : namespace));
+                                    given.or(old.credentials()).checked(),
+                                    namespace == null ? old.namespace() : namespace,
+                                    keepsLogin ? old.login() : null));
             if (contexts.current() == null) {
                 contexts.use(name);
             }
             contexts.save();
-            if (token == null && old.token() != null && url != null && !url.equals(old.url())) {
+            if (old.login() != null && !keepsLogin) {
+                session.say("Its session is forgotten; hadron login starts another.");
+            }
+            if (!given.hasToken()
+                    && old.credentials().hasToken()
+                    && url != null
+                    && !url.equals(old.url())) {
                 session.say(
                         "Its token is kept, and goes to "
                                 + url

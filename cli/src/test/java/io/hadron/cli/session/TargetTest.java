@@ -50,23 +50,67 @@ class TargetTest {
     @Test
     void theTokenOfAContextGoesOnlyToItsAddresses() {
         run("context", "set", "prod", "--url", "hadron://a:7400,b:7401", "--token", "secret");
-        assertThat(resolve(null, null, Map.of()).token()).isEqualTo("secret");
-        assertThat(resolve("B:7401,a", null, Map.of()).token()).isEqualTo("secret");
+        assertThat(resolve(null, null, Map.of()).credentials().token()).isEqualTo("secret");
+        assertThat(resolve("B:7401,a", null, Map.of()).credentials().token()).isEqualTo("secret");
         for (String other : List.of("hadron://c:7400", "a:7401", "a:7400,c:7400", "http://a")) {
-            assertThat(resolve(other, null, Map.of()).token()).isNull();
-            assertThat(resolve(null, null, Map.of("HADRON_URL", other)).token()).isNull();
-            assertThat(resolve(other, "prod", Map.of()).token()).isNull();
+            assertThat(resolve(other, null, Map.of()).credentials().token()).isNull();
+            assertThat(resolve(null, null, Map.of("HADRON_URL", other)).credentials().token())
+                    .isNull();
+            assertThat(resolve(other, "prod", Map.of()).credentials().token()).isNull();
         }
         assertThat(resolve("c", "prod", Map.of()).notice()).contains("prod is not sent");
-        assertThat(resolve("c", "prod", Map.of("HADRON_TOKEN", "mine")).token()).isEqualTo("mine");
+        assertThat(resolve("c", "prod", Map.of("HADRON_TOKEN", "mine")).credentials().token())
+                .isEqualTo("mine");
         assertThat(run("context", "set", "prod", "--url", "c").err()).contains("token is kept");
+    }
+
+    @Test
+    void theCredentialsOfATlsContextNeverTravelPlain() {
+        run(
+                "context",
+                "set",
+                "prod",
+                "--url",
+                "hadron+tls://a",
+                "--token-file",
+                "/t",
+                "--ca",
+                "/ca");
+        assertThat(resolve("hadron+tls://a:7400", null, Map.of()).credentials())
+                .isEqualTo(new Credentials(null, Path.of("/t"), Path.of("/ca"), null, null));
+        for (String other : List.of("hadron://a", "a", "hadron+tls://b")) {
+            assertThat(resolve(other, "prod", Map.of()).credentials()).isEqualTo(Credentials.NONE);
+            assertThat(resolve(null, null, Map.of("HADRON_URL", other)).credentials())
+                    .isEqualTo(Credentials.NONE);
+        }
+        assertThat(resolve(null, null, Map.of("HADRON_TOKEN", "mine")).credentials())
+                .isEqualTo(new Credentials("mine", null, Path.of("/ca"), null, null));
+    }
+
+    @Test
+    void contradictingCredentialsAreWrongUsage() {
+        for (CliRun run :
+                List.of(
+                        runAt("hadron://127.0.0.1:1", "get", "--ca", "ca.pem"),
+                        runAt(
+                                "hadron://127.0.0.1:1",
+                                "get",
+                                "--token",
+                                "s3cret",
+                                "--token-file",
+                                "t"),
+                        runAt("hadron://127.0.0.1:1", "get", "--tokn=s3cret"),
+                        runAt("hadron+tls://127.0.0.1:1", "get", "--client-cert", "c.pem"))) {
+            assertThat(run.code()).as(run.err()).isEqualTo(2);
+            assertThat(run.err()).doesNotContain("s3cret");
+        }
     }
 
     private Target resolve(String url, String context, Map<String, String> more) {
         Map<String, String> variables = new TreeMap<>(more);
         variables.put("XDG_CONFIG_HOME", config.toString());
         return Target.resolve(
-                new GlobalOptions(null, url, null, context, null, null),
+                new GlobalOptions(null, url, Credentials.NONE, context, null, null),
                 new Env(
                         InputStream.nullInputStream(),
                         OutputStream.nullOutputStream(),
@@ -101,10 +145,10 @@ class TargetTest {
     @Test
     void aDamagedFileIsNamed() throws IOException {
         Files.createDirectories(config.resolve("hadron"));
-        Files.writeString(config.resolve("hadron/contexts.json"), "{\"current\":");
+        Files.writeString(config.resolve("hadron/contexts.json"), "{\"token\": s3cret");
         CliRun run = run("get");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("contexts.json");
+        assertThat(run.err()).contains("contexts.json").doesNotContain("s3cret");
     }
 
     /** Notepad and PowerShell start files with a byte-order mark, or write UTF-16. */
