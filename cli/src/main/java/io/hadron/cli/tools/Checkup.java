@@ -6,6 +6,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
+import io.hadron.proto.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,6 +78,7 @@ final class Checkup {
     private boolean connection() {
         String url = session.target().url() + " (from " + session.target().source() + ")";
         try {
+            CallerCheck.run(session, checks);
             ClusterStatus status = session.admin().status();
             checks.add(
                     status.ready()
@@ -91,7 +93,15 @@ final class Checkup {
         } catch (OperationFailure e) {
             checks.add(Check.fail("connection", e.text(), e.advice()));
         } catch (HadronException e) {
-            checks.add(Check.fail("connection", url + ": " + e.fault().message(), e.advice()));
+            checks.add(
+                    e.code() == ErrorCode.FORBIDDEN
+                            ? Check.warn(
+                                    "connection",
+                                    url + " answers; its nodes are not checked",
+                                    "checking them needs the right cluster: view, which the role viewer has")
+                            : Check.fail(
+                                    "connection", url + ": " + e.fault().message(), e.advice()));
+            return e instanceof HadronException.Unauthorized;
         }
         return false;
     }
