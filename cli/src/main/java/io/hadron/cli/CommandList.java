@@ -1,5 +1,10 @@
 package io.hadron.cli;
 
+import io.hadron.cli.access.LoginCommand;
+import io.hadron.cli.access.LogoutCommand;
+import io.hadron.cli.access.TokenCommand;
+import io.hadron.cli.access.UserCommand;
+import io.hadron.cli.access.WhoAmICommand;
 import io.hadron.cli.cluster.ClusterCommand;
 import io.hadron.cli.cluster.NodeCommand;
 import io.hadron.cli.data.PeekCommand;
@@ -55,6 +60,11 @@ final class CommandList {
                     OutboxCommand.class,
                     ClusterCommand.class,
                     NodeCommand.class,
+                    LoginCommand.class,
+                    LogoutCommand.class,
+                    WhoAmICommand.class,
+                    TokenCommand.class,
+                    UserCommand.class,
                     DoctorCommand.class,
                     ContextCommand.class,
                     CompletionCommand.class,

@@ -1,0 +1,79 @@
+package io.hadron.cli.access;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Contexts;
+import io.hadron.cli.session.Session;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.Revocation;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.access.AccessOperations;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+
+/** {@code hadron logout}. */
+@Command(name = "logout", description = "End the session of the context, and forget it.")
+public final class LogoutCommand extends CliCommand {
+    private static final Revocation NONE = new Revocation(List.of(), Duration.ZERO);
+
+    @Override
+    protected int run(Session session) throws IOException {
+        String name = Objects.requireNonNullElse(session.target().context(), "");
+        Contexts contexts = Contexts.load(session.env());
+        Contexts.Context context = contexts.all().getOrDefault(name, Contexts.Context.EMPTY);
+        String login = context.login();
+        if (login == null) {
+            return print(
+                    session,
+                    name,
+                    null,
+                    "The context in use has no session at " + session.target().url() + ".");
+        }
+        // The secret is removed even if the cluster is away.
+        contexts.all()
+                .put(
+                        name,
+                        new Contexts.Context(
+                                context.url(), context.credentials(), context.namespace(), null));
+        contexts.save();
+        try (HadronClient client = session.connect(builder -> builder.token(login).connect())) {
+            return print(
+                    session, name, client.admin().access().logout(), "Logged out of " + name + ".");
+        } catch (HadronException | OperationFailure e) {
+            if (e instanceof HadronException.Unauthorized refused && !isFromTls(refused)) {
+                session.say(refused.fault().message());
+                return print(
+                        session,
+                        name,
+                        null,
+                        "The session is forgotten; the cluster no longer accepts it.");
+            }
+            session.say(
+                    "The session is forgotten here, but a copy may work until it expires. hadron user passwd ends all sessions of a user.");
+            throw e;
+        }
+    }
+
+    /** A failed handshake says nothing about the session. */
+    private static boolean isFromTls(HadronException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException) {
+                return true;
+            }
+        }
+        return failure.fault().message().contains("TLS");
+    }
+
+    private static int print(
+            Session session, String context, @Nullable Revocation ended, String text) {
+        Report<ObjectNode> report = AccessOperations.report(context, ended == null ? NONE : ended);
+        report.json().put("ended", ended != null);
+        return AccessText.print(session, report, text);
+    }
+}

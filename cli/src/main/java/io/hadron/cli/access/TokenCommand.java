@@ -1,0 +1,155 @@
+package io.hadron.cli.access;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.Column;
+import io.hadron.cli.output.Table;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Confirmation;
+import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.PrivateFile;
+import io.hadron.cli.session.Session;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.access.AccessOperations;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hadron token}. */
+@Command(
+        name = "token",
+        description = "Create, list and revoke the access tokens of programs.",
+        subcommands = {
+            TokenCommand.Create.class,
+            TokenCommand.ListTokens.class,
+            TokenCommand.Revoke.class
+        })
+public final class TokenCommand {
+    private TokenCommand() {}
+
+    @Command(name = "create", description = "Create a token, and print its secret once.")
+    static final class Create extends CliCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the token.")
+        private String name = "";
+
+        @Option(
+                names = "--role",
+                required = true,
+                split = ",",
+                paramLabel = "ROLE",
+                description =
+                        "admin, operator, viewer, or one of hadron get roles; may be repeated.")
+        private List<String> roles = new ArrayList<>();
+
+        @Option(
+                names = "--expires",
+                paramLabel = "DURATION",
+                description = "Lifetime, for instance 90d (default: never).")
+        private @Nullable Duration expires;
+
+        @Option(
+                names = "--save",
+                paramLabel = "FILE",
+                description =
+                        "Write the secret to a file that only you may read, and do not print it.")
+        private @Nullable String save;
+
+        @Override
+        protected int run(Session session) {
+            Path file = save == null ? null : writable(session.env().path(save).toAbsolutePath());
+            ObjectNode token = AccessOperations.createToken(session, name, roles, expires);
+            String secret = token.path("secret").asText() + "\n";
+            if (file != null) {
+                write(file, secret);
+                token.putNull("secret");
+            }
+            session.output().object(token, _ -> file == null ? secret : "");
+            session.output().flush();
+            session.say(
+                    "Created the token "
+                            + name
+                            + "; expires: "
+                            + token.path("expires").asText("never")
+                            + (file == null
+                                    ? ". Its secret cannot be shown again."
+                                    : ". Its secret is in " + file));
+            return ExitCode.OK;
+        }
+
+        private static Path writable(Path file) {
+            Path folder = file.getParent();
+            if (folder == null
+                    || !Files.isDirectory(folder)
+                    || !Files.isWritable(folder)
+                    || (Files.exists(file) && !Files.isRegularFile(file))) {
+                throw OperationFailure.failed(
+                        "cannot write " + file + ", so no token was created",
+                        "name a regular file in a folder that you may write");
+            }
+            return file;
+        }
+
+        private void write(Path file, String secret) {
+            try {
+                PrivateFile.replace(file, secret.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new OperationFailure(
+                        FailureKind.FAILED,
+                        "the token exists, but its secret was not saved: " + e,
+                        "hadron token revoke " + name + " --yes; then create it again",
+                        e);
+            }
+        }
+    }
+
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "List the tokens. The last use is up to an hour behind.")
+    static final class ListTokens extends CliCommand {
+        @Override
+        protected int run(Session session) {
+            Table table =
+                    new Table(
+                            Column.text("NAME", "name"),
+                            AccessText.ROLES,
+                            AccessText.time("EXPIRES", "expires"),
+                            AccessText.time("LAST USE", "lastUsed"),
+                            Column.text("CREATED BY", "createdBy"));
+            session.output().rows(AccessOperations.tokens(session), table);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "revoke",
+            aliases = {"delete", "rm"},
+            description = "Revoke a token, and wait until all nodes have closed its connections.")
+    static final class Revoke extends CliCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the token.")
+        private String name = "";
+
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not ask for confirmation.")
+        private boolean yes;
+
+        @Override
+        protected int run(Session session) {
+            AccessOperations.checkName(name);
+            Confirmation.require(session, yes, "Revoke the token " + name + "?");
+            return AccessText.print(
+                    session,
+                    AccessOperations.revokeToken(session, name),
+                    "The token " + name + " is revoked.");
+        }
+    }
+}
