@@ -1,5 +1,6 @@
 package io.hadron.bench;
 
+import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.load.AckMode;
 import io.hadron.bench.load.HadronDriver;
 import io.hadron.bench.load.LoadDriver;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of the commands produce, consume and e2e. */
@@ -24,6 +26,8 @@ final class LoadOptions {
             defaultValue = "${env:HADRON_URL:-hadron://127.0.0.1:7400}",
             description = "Broker (${DEFAULT-VALUE}).")
     String url = "";
+
+    @Mixin private AccessOptions access = new AccessOptions();
 
     @Option(
             names = {"--stream", "-S"},
@@ -183,7 +187,7 @@ final class LoadOptions {
         if (rabbitmq) {
             return peerDriver(RABBIT_DRIVER, spec);
         }
-        return nats ? peerDriver(NATS_DRIVER, spec) : new HadronDriver(spec);
+        return nats ? peerDriver(NATS_DRIVER, spec) : new HadronDriver(spec, access);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.load.AckMode;
 import io.hadron.bench.load.HadronDriver;
 import io.hadron.bench.load.LoadSpec;
@@ -80,7 +81,7 @@ final class RebuiltNode {
     }
 
     private Outcome measure(Path dir, Broker broker, HadronClient client) {
-        try (HadronDriver driver = new HadronDriver(spec(broker));
+        try (HadronDriver driver = new HadronDriver(spec(broker), new AccessOptions());
                 SteadyLoad load = new SteadyLoad(driver, RECORD_BYTES)) {
             await(() -> client.admin().status().controllerVoters().size() == REPLICAS);
             load.start();

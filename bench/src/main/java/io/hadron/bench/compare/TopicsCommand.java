@@ -1,5 +1,6 @@
 package io.hadron.bench.compare;
 
+import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.load.HadronTopics;
 import io.hadron.bench.load.TopicDriver;
 import io.hadron.bench.load.TopicLoad;
@@ -32,6 +33,8 @@ public final class TopicsCommand implements Callable<Integer> {
             description = "The node (${DEFAULT-VALUE}).",
             defaultValue = "${env:HADRON_URL:-hadron://localhost:7400}")
     private String url = "";
+
+    @Mixin private AccessOptions access = new AccessOptions();
 
     @Option(names = "--nats", description = "The URL of a NATS server to compare with.")
     private String nats = "";
@@ -77,7 +80,7 @@ public final class TopicsCommand implements Callable<Integer> {
         if (rounds < 1 || window < 1 || seconds <= 0) {
             throw new IllegalArgumentException("--rounds, --seconds and --window must be above 0");
         }
-        try (TopicDriver hadron = new HadronTopics(url);
+        try (TopicDriver hadron = new HadronTopics(url, access);
                 TopicDriver peer = nats.isEmpty() ? null : NatsClasses.topics(nats)) {
             List<Figures> sides = new ArrayList<>(List.of(new Figures("Hadron", hadron)));
             if (peer != null) {

@@ -1,5 +1,6 @@
 package io.hadron.bench.feature;
 
+import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.output.FormOption;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
@@ -29,6 +30,8 @@ public abstract class FeatureCommand implements Callable<Integer> {
             defaultValue = "${env:HADRON_URL:-hadron://localhost:7400}")
     private String url = "";
 
+    @Mixin private AccessOptions access = new AccessOptions();
+
     @Option(
             names = "--rounds",
             description = "Measured rounds, after one to warm up (${DEFAULT-VALUE}).")
@@ -51,7 +54,7 @@ public abstract class FeatureCommand implements Callable<Integer> {
         }
         Map<String, List<Double>> rates = new LinkedHashMap<>();
         variants().forEach(variant -> rates.put(variant, new ArrayList<>()));
-        try (HadronClient client = HadronClient.connect(url)) {
+        try (HadronClient client = access.connect(url)) {
             for (int round = 0; round <= rounds; round++) {
                 // The order changes, since a variant inherits the clean-up of the one before it.
                 List<String> order = new ArrayList<>(variants());

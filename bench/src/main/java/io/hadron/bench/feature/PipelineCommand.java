@@ -1,5 +1,6 @@
 package io.hadron.bench.feature;
 
+import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.PipelineLoad;
 import io.hadron.bench.output.FormOption;
@@ -25,6 +26,8 @@ public final class PipelineCommand implements Callable<Integer> {
             description = "The node (${DEFAULT-VALUE}).",
             defaultValue = "${env:HADRON_URL:-hadron://localhost:7400}")
     private String url = "";
+
+    @Mixin private AccessOptions access = new AccessOptions();
 
     @Option(names = "--warm-up", description = "Seconds to warm up (${DEFAULT-VALUE}).")
     private int warmUp = 25;
@@ -68,7 +71,7 @@ public final class PipelineCommand implements Callable<Integer> {
                     "--seconds, --rate and --open must be at least 1, --warm-up at least 0,"
                             + " and --in-flight 1 to 4,096");
         }
-        try (HadronClient client = HadronClient.connect(url);
+        try (HadronClient client = access.connect(url);
                 PipelineLoad load = new PipelineLoad(client, partitions, replicas, inFlight)) {
             output.text()
                     .printf(

@@ -1,6 +1,8 @@
 package io.hadron.bench.load;
 
+import com.google.protobuf.ByteString;
 import io.hadron.client.Acks;
+import io.hadron.client.ClientOptions;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Partitioner;
@@ -16,6 +18,8 @@ import io.hadron.proto.wire.Hello;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Measures Hadron with its Java client. */
@@ -23,11 +27,13 @@ public final class HadronDriver implements LoadDriver {
     private static final int READ_AHEAD = 64 << 20;
 
     private final LoadSpec spec;
+    private final AccessOptions access;
     private final HadronClient client;
 
-    public HadronDriver(LoadSpec spec) {
+    public HadronDriver(LoadSpec spec, AccessOptions access) {
+        this.access = access;
         this.spec = spec;
-        client = HadronClient.builder(spec.target().url()).name("hadron-bench").connect();
+        client = access.connect(spec.target().url());
     }
 
     @Override
@@ -130,7 +136,7 @@ public final class HadronDriver implements LoadDriver {
 
     @Override
     public Transactor transactor(int index, int clients) {
-        return new HadronTransactor(spec, index, this::createInput);
+        return new HadronTransactor(spec, access, index, this::createInput);
     }
 
     /** Creates the stream that clients consume in transactions, and returns its name. */
@@ -147,11 +153,19 @@ public final class HadronDriver implements LoadDriver {
 
     @Override
     public IdleConnections.Script idleClient() {
+        ClientOptions options = access.builder(spec.target().url()).options();
+        if (options.tls() != null) {
+            throw new IllegalArgumentException(
+                    "idle connections are plain sockets: measure them without TLS");
+        }
+        Supplier<String> source = options.tokenSource();
+        String token = source == null ? Objects.toString(options.token(), "") : source.get();
         Hello hello =
                 Hello.newBuilder()
                         .setMinVersion(1)
                         .setMaxVersion(1)
                         .setClientName("hadron-bench")
+                        .setToken(ByteString.copyFromUtf8(token))
                         .build();
         return new IdleConnections.Script(
                 IdleConnections.firstAddress(spec.target().url()),

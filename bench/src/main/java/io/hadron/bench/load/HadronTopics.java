@@ -13,9 +13,9 @@ public final class HadronTopics implements TopicDriver {
     private final HadronClient listener;
     private final Topics topics;
 
-    public HadronTopics(String url) {
-        sender = HadronClient.connect(url);
-        listener = HadronClient.connect(url);
+    public HadronTopics(String url, AccessOptions access) {
+        sender = access.connect(url);
+        listener = access.connect(url);
         topics = sender.topics();
     }
 

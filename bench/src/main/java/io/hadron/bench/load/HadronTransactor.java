@@ -30,8 +30,8 @@ final class HadronTransactor implements Transactor {
     private @Nullable Publisher publisher;
     private Iterator<Delivery> polled = Collections.emptyIterator();
 
-    HadronTransactor(LoadSpec spec, int index, Supplier<String> input) {
-        this.client = HadronClient.builder(spec.target().url()).name("hadron-bench").connect();
+    HadronTransactor(LoadSpec spec, AccessOptions access, int index, Supplier<String> input) {
+        this.client = access.connect(spec.target().url());
         this.stream = spec.target().stream();
         this.partition = index % spec.target().partitions();
         this.input = input;
