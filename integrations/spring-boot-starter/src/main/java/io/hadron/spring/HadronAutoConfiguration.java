@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
  * HadronListener} methods.
  */
 @AutoConfiguration
-@EnableConfigurationProperties(HadronProperties.class)
+@EnableConfigurationProperties({HadronProperties.class, SecurityFiles.class})
 @Import({Boot3Health.class, Boot4Health.class})
 public class HadronAutoConfiguration {
     /** Adds an interceptor if the application has the bean that it needs. */
@@ -36,6 +36,7 @@ public class HadronAutoConfiguration {
     @ConditionalOnMissingBean
     HadronClient hadronClient(
             HadronProperties properties,
+            SecurityFiles files,
             Environment environment,
             ObjectProvider<Observation> observations,
             ObjectProvider<Interceptor> interceptors) {
@@ -50,6 +51,7 @@ public class HadronAutoConfiguration {
                         .connectTimeout(properties.connectTimeout())
                         .requestTimeout(properties.requestTimeout())
                         .lazy(properties.lazy());
+        files.addTo(builder, properties.token());
         observations.forEach(observation -> observation.addTo(builder));
         interceptors.orderedStream().forEach(builder::intercept);
         return builder.connect();

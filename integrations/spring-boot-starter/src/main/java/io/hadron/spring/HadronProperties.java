@@ -17,4 +17,10 @@ public record HadronProperties(
         @Nullable String token,
         @DefaultValue("10s") Duration connectTimeout,
         @DefaultValue("30s") Duration requestTimeout,
-        @DefaultValue("false") boolean lazy) {}
+        @DefaultValue("false") boolean lazy) {
+    /** Leaves the token out. */
+    @Override
+    public String toString() {
+        return "HadronProperties[url=" + url + ", name=" + name + "]";
+    }
+}

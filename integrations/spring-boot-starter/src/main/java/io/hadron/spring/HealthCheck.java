@@ -41,7 +41,8 @@ final class HealthCheck {
         if (question.isDone()) {
             question =
                     CompletableFuture.runAsync(
-                            () -> client.admin().get("Namespace", "", "default"),
+                            // A list is filtered, so it needs no right.
+                            () -> client.admin().get("Namespace", "", ""),
                             task -> {
                                 Thread thread = new Thread(task, "hadron-health");
                                 thread.setDaemon(true);
