@@ -2,6 +2,7 @@ package io.hadron.outbox;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
+import io.hadron.proto.ErrorCode;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -118,6 +119,12 @@ public final class Connector {
                 } else {
                     trouble(config.database().describe(e));
                 }
+            } catch (HadronException.Unauthorized e) {
+                targets.reset();
+                refused(
+                        new OutboxException(
+                                e.fault().message(),
+                                e.code() == ErrorCode.FORBIDDEN ? Targets.RIGHTS : e.advice()));
             } catch (HadronException e) {
                 trouble(e.fault().message());
                 targets.reset();

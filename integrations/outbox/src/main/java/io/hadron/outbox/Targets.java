@@ -4,7 +4,9 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
+import io.hadron.client.StartAt;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The publishers of the target streams. One thread uses them; another may close them. */
 final class Targets implements AutoCloseable {
+    static final String RIGHTS =
+            "give the connector's role the rights publish and consume on its streams";
+
     /** A record must not time out: later records of its key would pass it. */
     private static final PublisherOptions OPTIONS =
             PublisherOptions.defaults().withDeliveryTimeout(Duration.ofDays(3_650));
@@ -83,7 +88,7 @@ final class Targets implements AutoCloseable {
     private Target open(String name) {
         String advice = "create it with: hadron stream create " + name + " --out-table integer";
         try {
-            List<StreamMetadata> found = client.admin().metadata(List.of(name));
+            List<StreamMetadata> found = metadata(name);
             if (found.isEmpty()) {
                 throw new OutboxException("there is no stream " + name, advice);
             }
@@ -93,6 +98,9 @@ final class Targets implements AutoCloseable {
                         "choose a stream with type: OutTable");
             }
             StreamMetadata stream = found.getFirst();
+            // Duplicates are compared with their records. Without this check, a missing right
+            // would show only after a crash.
+            client.reader(name).from(StartAt.latest()).open().close();
             return new Target(
                     client.publisher(name, OPTIONS), stream.id(), stream.maxRecordBytes());
         } catch (HadronException.NotFound | HadronException.Invalid e) {
@@ -100,6 +108,18 @@ final class Targets implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new OutboxException(
                     name + " is no name of a stream", "write NAME or NAMESPACE/NAME");
+        }
+    }
+
+    /** A row with a mistyped stream is forbidden, not missing. It must not stop the other rows. */
+    private List<StreamMetadata> metadata(String name) {
+        try {
+            return client.admin().metadata(List.of(name));
+        } catch (HadronException.Unauthorized e) {
+            if (e.code() == ErrorCode.FORBIDDEN) {
+                throw new OutboxException(e.fault().message(), RIGHTS);
+            }
+            throw e;
         }
     }
 
