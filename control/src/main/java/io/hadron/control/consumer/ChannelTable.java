@@ -35,6 +35,7 @@ public final class ChannelTable {
     private static final int BUSY_PERIODS = 25;
 
     private final LeadingMachine leader;
+    private final Runnable wake;
     private final ReplicaLog log;
     private final ObjectId stream;
     private final GroupDirectory directory;
@@ -59,6 +60,7 @@ public final class ChannelTable {
             TrafficObserver traffic,
             Consumer<ObjectId> onDeserted) {
         this.leader = leader;
+        this.wake = leader::wake;
         this.log = log;
         this.stream = stream;
         this.directory = directory;
@@ -228,13 +230,13 @@ public final class ChannelTable {
     /** Passes the clients' credit on to the machine, as far as their sockets keep up. */
     void passCreditOn() {
         for (DeliveryChannel channel : List.copyOf(byMember.values())) {
-            int portion = channel.takePortion(recordBytes);
+            int portion = channel.takePortion(recordBytes, wake);
             if (portion > 0) {
                 leader.step(
                         new ConsumerInput.CreditGranted(
                                 channel.group(), channel.member(), portion));
             } else if (channel.isStalled()) {
-                channel.awaitSocket(leader::wake);
+                channel.awaitSocket(wake);
             }
         }
     }
@@ -260,6 +262,9 @@ public final class ChannelTable {
             batches.forEach(batch -> batch.payload().release());
         } else {
             channel.push(deliver, batches);
+            if (channel.needsNextPortion()) {
+                leader.wake();
+            }
         }
     }
 

@@ -50,6 +50,8 @@ final class DeliveryChannel {
     private boolean open;
     private boolean closed;
     private boolean leaving;
+    private boolean delivered;
+    private boolean rationed;
     private volatile boolean awaitingSocket;
 
     private static final class OpenDelivery {
@@ -84,12 +86,22 @@ final class DeliveryChannel {
      * Takes credit that may be passed on to the machine now, or 0.
      *
      * @param recordBytes typical size of a record in this partition
+     * @param again runs when the caller's quota allows more
      */
-    int takePortion(int recordBytes) {
-        if (!open || closed || leaving || isCongested()) {
+    int takePortion(int recordBytes, Runnable again) {
+        if (!open || closed || leaving || allowance <= 0 || isCongested()) {
             return 0;
         }
-        long window = Math.clamp(CONGESTED_BYTES / Math.max(1, recordBytes), 1, MAX_PORTION);
+        // Credit waits for the quota, not messages: they stay free for the other members.
+        long quota = feed.quotaBytes(again);
+        rationed = quota != Feed.NO_QUOTA;
+        if (quota == 0) {
+            return 0;
+        }
+        // Before the first delivery, the size of the records is only a guess.
+        int most = rationed && !delivered ? 1 : MAX_PORTION;
+        long window =
+                Math.clamp(Math.min(CONGESTED_BYTES, quota) / Math.max(1, recordBytes), 1, most);
         long portion = Math.min(allowance, window - passed);
         if (portion <= 0 || (portion < window / 2 && passed > 0)) {
             return 0;
@@ -97,6 +109,11 @@ final class DeliveryChannel {
         allowance -= portion;
         passed += portion;
         return (int) portion;
+    }
+
+    /** Portions under a quota are small, so the client may settle nothing before the next one. */
+    boolean needsNextPortion() {
+        return rationed && passed <= 0 && allowance > 0;
     }
 
     /** Passes no further credit on, so that returned messages go to other members. */
@@ -136,6 +153,7 @@ final class DeliveryChannel {
             offsets.add(range.from(), range.to());
             count += range.count();
         }
+        delivered = true;
         passed -= count;
         unsettled += count;
         deliveries.put(token.number(), new OpenDelivery(offsets.build()));

@@ -36,6 +36,7 @@ public final class WorkerChannel {
 
     private final PipelineWriter writer;
     private final Deque<Task> outgoing = new ArrayDeque<>();
+    private final Runnable wake;
     private boolean busy;
     private boolean closed;
 
@@ -43,6 +44,7 @@ public final class WorkerChannel {
         this.worker = worker;
         this.feed = feed;
         this.writer = writer;
+        this.wake = () -> writer.shard.execute(() -> writer.later(1, this::goOn));
     }
 
     boolean isClosed() {
@@ -65,12 +67,17 @@ public final class WorkerChannel {
         while (!busy && !outgoing.isEmpty()) {
             busy = true;
             if (feed.pendingBytes() >= SOCKET_BYTES) {
-                feed.onWritable(() -> writer.shard.execute(() -> writer.later(1, this::goOn)));
+                feed.onWritable(wake);
+                return;
+            }
+            // A task that waits here has cost no attempt, and an idle worker may take it over.
+            long most = Math.min(PUSH_BYTES, feed.quotaBytes(wake));
+            if (most == 0) {
                 return;
             }
             List<Task> tasks = new ArrayList<>();
             List<Blob> blobs = new ArrayList<>();
-            for (long bytes = 0; bytes < PUSH_BYTES && !outgoing.isEmpty(); ) {
+            for (long bytes = 0; bytes < most && !outgoing.isEmpty(); ) {
                 Task task = outgoing.remove();
                 if (writer.view.held(worker, task.token()) == null) {
                     writer.step(new PipelineInput.GiveBack(worker, task.token()));

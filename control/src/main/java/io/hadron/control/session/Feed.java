@@ -12,6 +12,8 @@ import java.util.List;
  */
 public interface Feed<A, P> {
 
+    long NO_QUOTA = Long.MAX_VALUE;
+
     Caller caller();
 
     /** Answers the request that opened the channel. */
@@ -28,6 +30,20 @@ public interface Feed<A, P> {
 
     /** Runs the action once, as soon as the pending bytes are below the low water mark. */
     void onWritable(Runnable action);
+
+    /**
+     * Returns about how many bytes of records the caller's quota allows now. One batch may exceed
+     * them. After the answer 0, the latest action runs once, on any thread, when the sender should
+     * ask again.
+     */
+    default long quotaBytes(Runnable again) {
+        return NO_QUOTA;
+    }
+
+    /** Returns true if a push would have to wait for the caller's quota. */
+    default boolean isSlowed() {
+        return false;
+    }
 
     /** Ends the channel, or refuses it if it is not open yet. */
     void end(Failure failure);

@@ -25,6 +25,7 @@ public final class ReadChannel implements PartitionReader {
 
     private final StreamController partition;
     private final Feed<ReadOpened, ReadPush> feed;
+    private final Runnable wake;
     private long next;
     private long credit;
     private boolean pumping;
@@ -43,6 +44,7 @@ public final class ReadChannel implements PartitionReader {
             long creditBytes) {
         this.partition = partition;
         this.feed = feed;
+        this.wake = () -> partition.shard().execute(this::socketReady);
         this.next = from;
         this.credit = creditBytes;
     }
@@ -102,15 +104,23 @@ public final class ReadChannel implements PartitionReader {
                 partition.watchers().awaitData(this);
             } else if (feed.pendingBytes() > MAX_PENDING_BYTES) {
                 waitingForSocket = true;
-                feed.onWritable(() -> partition.shard().execute(this::socketReady));
+                feed.onWritable(wake);
             } else if (undecided != null) {
                 meet(undecided);
             } else {
-                reading = true;
-                partition.visible().read(next, (int) Math.min(credit, PUSH_BYTES), this::push);
+                read(Math.min(credit, feed.quotaBytes(wake)));
             }
         }
         pumping = false;
+    }
+
+    private void read(long allowedBytes) {
+        if (allowedBytes == 0) {
+            waitingForSocket = true;
+        } else {
+            reading = true;
+            partition.visible().read(next, (int) Math.min(allowedBytes, PUSH_BYTES), this::push);
+        }
     }
 
     private void meet(Intent intent) {
@@ -206,7 +216,7 @@ public final class ReadChannel implements PartitionReader {
             // for their turn.
             batches.forEach(batch -> batch.payload().release());
             waitingForSocket = true;
-            feed.onWritable(() -> partition.shard().execute(this::socketReady));
+            feed.onWritable(wake);
             return;
         }
         ReadPush header = header().build();

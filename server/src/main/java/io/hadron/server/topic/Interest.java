@@ -46,16 +46,26 @@ final class Interest {
 
     /**
      * Draws one member of these interests, each with the same chance. Returns null if they have
-     * none.
+     * none. A local member above its quota is the last choice.
      */
     static @Nullable Member draw(List<Interest> interests, boolean localOnly) {
+        Member first = draw(interests, localOnly, false);
+        if (first == null || first.local() == null || !first.local().isSlowed()) {
+            return first;
+        }
+        Member other = draw(interests, localOnly, true);
+        return other == null ? first : other;
+    }
+
+    private static @Nullable Member draw(
+            List<Interest> interests, boolean localOnly, boolean skipSlowed) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         Subscriber subscriber = null;
         NodeId node = null;
         int seen = 0;
         for (Interest interest : interests) {
             for (Subscriber each : interest.local) {
-                if (random.nextInt(++seen) == 0) {
+                if (!(skipSlowed && each.isSlowed()) && random.nextInt(++seen) == 0) {
                     subscriber = each;
                     node = null;
                 }

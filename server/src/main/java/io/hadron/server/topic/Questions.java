@@ -107,7 +107,11 @@ final class Questions {
                     local.isLeaving() ? ErrorCode.UNAVAILABLE : ErrorCode.OVERLOADED,
                     "the responder of "
                             + request.topic()
-                            + (local.isLeaving() ? " is closing" : " has too many requests"));
+                            + (local.isLeaving()
+                                    ? " is closing"
+                                    : local.isSlowed()
+                                            ? " is above its quota"
+                                            : " has too many requests"));
         }
     }
 

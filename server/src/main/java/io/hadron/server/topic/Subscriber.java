@@ -44,6 +44,10 @@ public final class Subscriber {
         return leaving;
     }
 
+    boolean isSlowed() {
+        return feed.isSlowed();
+    }
+
     void close() {
         closed = true;
     }
@@ -100,6 +104,7 @@ public final class Subscriber {
     /** Sends a request. Returns false if the subscriber is leaving or has no room for it. */
     synchronized boolean ask(long token, Published request, int timeoutMs) {
         if (leaving
+                || isSlowed()
                 || credit < request.records().remaining()
                 || feed.pendingBytes() >= WINDOW_BYTES) {
             return false;
