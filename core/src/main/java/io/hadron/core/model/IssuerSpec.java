@@ -1,0 +1,80 @@
+package io.hadron.core.model;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A provider of signed tokens, and the roles of its subjects.
+ *
+ * @param issuer the exact {@code iss} of its tokens
+ * @param keys the URL of its key set (JWKS); empty = found by discovery
+ * @param authorities PEM certificates to trust when fetching keys; empty = those of the JVM
+ * @param login true if its subjects may start sessions
+ */
+public record IssuerSpec(
+        String issuer,
+        String audience,
+        List<RoleMapping> roles,
+        String keys,
+        String authorities,
+        boolean login) {
+    /** The most items of {@code roles}. The planner checks it. */
+    public static final int MAX_MAPPINGS = 1_000;
+
+    private static final Pattern ADDRESS =
+            Pattern.compile(
+                    "(https?)://([-A-Za-z0-9.]+|\\[[0-9A-Fa-f:.]+])(?::([0-9]{1,5}))?"
+                            + "(?:[/?](?:[-\\w.~!$&'()*+,;=:@/?]|%\\p{XDigit}{2})*+)?");
+    private static final Pattern LOOPBACK =
+            Pattern.compile(
+                    "localhost|\\[::1]|127(\\.(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])){3}");
+
+    public IssuerSpec {
+        issuer = checkAddress(issuer);
+        audience = AccessText.line(audience);
+        roles = List.copyOf(roles);
+        keys = keys.isEmpty() ? keys : checkAddress(keys);
+    }
+
+    /**
+     * Gives a role to the subjects whose claim has a value.
+     *
+     * @param claim empty = every subject; the value is empty then too
+     */
+    public record RoleMapping(String claim, String value, String role) {
+        public RoleMapping {
+            role = AccessText.name(role);
+            if (!claim.isEmpty() || !value.isEmpty()) {
+                claim = AccessText.line(claim);
+                value = AccessText.line(value);
+            }
+        }
+    }
+
+    /** Returns the URL, or throws an IllegalArgumentException with its {@link #addressProblem}. */
+    public static String checkAddress(String url) {
+        String problem = addressProblem(url);
+        if (problem != null) {
+            throw new IllegalArgumentException(problem);
+        }
+        return url;
+    }
+
+    /**
+     * Returns why keys must not come from this URL, or null. The URL is not echoed: it may hold a
+     * password.
+     */
+    public static @Nullable String addressProblem(String url) {
+        Matcher parts = ADDRESS.matcher(url);
+        if (url.length() > AccessText.MAX_TEXT
+                || !parts.matches()
+                || (parts.group(3) != null && Integer.parseInt(parts.group(3)) > 65_535)) {
+            return "must be a URL such as https://id.example.org, without user, password or #";
+        }
+        return parts.group(1).equals("https") || LOOPBACK.matcher(parts.group(2)).matches()
+                ? null
+                : "must begin with https://, since keys could be forged on the way; http:// is only for localhost";
+    }
+}
