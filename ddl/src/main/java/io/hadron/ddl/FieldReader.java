@@ -91,6 +91,10 @@ public final class FieldReader {
         return entry == null ? place : entry.key().place();
     }
 
+    int count() {
+        return fields.size();
+    }
+
     public boolean has(String name) {
         return fields.containsKey(name);
     }
