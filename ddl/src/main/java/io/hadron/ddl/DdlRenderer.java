@@ -10,8 +10,10 @@ import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
@@ -60,7 +62,14 @@ public final class DdlRenderer {
         document.put("kind", ref.kind().text());
         document.put("metadata", metadata);
         switch (object) {
-            case NamespaceInfo namespace -> {}
+            case NamespaceInfo namespace -> {
+                Integer partitions = namespace.maxPartitions();
+                if (partitions != null) {
+                    document.put("spec", Map.of("quota", Map.of("partitions", partitions)));
+                }
+            }
+            case RoleInfo role -> document.put("spec", RoleFields.write(role.spec()));
+            case IssuerInfo issuer -> document.put("spec", IssuerFields.write(issuer.spec()));
             case StreamInfo stream -> document.put("spec", spec(stream.spec()));
             case GroupInfo group -> document.put("spec", spec(group.spec()));
             case PipelineInfo pipeline ->
@@ -187,8 +196,10 @@ public final class DdlRenderer {
             } else if (value instanceof List<?> items) {
                 out.append('\n');
                 items.forEach(item -> writeItem(out, item, indent + "  "));
-            } else if (value instanceof Integer number) {
-                out.append(' ').append(number).append('\n');
+            } else if (value instanceof String text && text.endsWith("\n")) {
+                out.append(" |\n").append(text.indent(indent.length() + 2));
+            } else if (value instanceof Integer || value instanceof Boolean) {
+                out.append(' ').append(value).append('\n');
             } else {
                 out.append(' ').append(scalar(String.valueOf(value))).append('\n');
             }

@@ -2,7 +2,9 @@ package io.hadron.ddl;
 
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
+import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
+import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.FileText;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -87,15 +90,18 @@ final class DocumentReader {
             Kind kind, FieldReader fields, SortedMap<String, Place> places, int before) {
         fields.require("metadata");
         FieldReader metadata = fields.mapping("metadata");
-        Optional<ObjectRef> ref = ref(kind, metadata);
+
         if (!kind.available()) {
             problems.add(
                     ProblemCode.NOT_AVAILABLE_YET,
                     fields.placeOf("kind"),
-                    "documents of kind " + kind + " are not available yet",
-                    "available kinds: " + Kind.availableKinds());
+                    "a " + kind + " has a secret, and cannot be a document",
+                    "make it with: hadron "
+                            + kind.text().toLowerCase(Locale.ROOT)
+                            + " create NAME --role ROLE");
             return;
         }
+        Optional<ObjectRef> ref = ref(kind, metadata);
         Labels labels = labels(metadata.mapping("labels"));
         metadata.finish();
         FieldReader spec = fields.mapping("spec");
@@ -103,7 +109,7 @@ final class DocumentReader {
                 ref.flatMap(name -> object(name, labels, spec, new Origin(fields.place(), places)));
         if (ref.isEmpty()) {
             object(
-                    ObjectRef.parse(kind == Kind.NAMESPACE ? kind + "/x" : kind + "/x/x"),
+                    ObjectRef.parse(kind.inNamespace() ? kind + "/x/x" : kind + "/x"),
                     labels,
                     spec,
                     Origin.NONE);
@@ -123,6 +129,17 @@ final class DocumentReader {
         if (kind == Kind.NAMESPACE) {
             return checkedName("name", name, metadata, Names::namespaceProblem)
                     .map(text -> new ObjectRef(kind, "", text));
+        }
+        if (kind.isAccess()) {
+            if (metadata.has("namespace") && metadata.text("namespace").isPresent()) {
+                problems.add(
+                        ProblemCode.UNKNOWN_FIELD,
+                        metadata.placeOf("namespace"),
+                        "metadata.namespace: the kind " + kind + " belongs to the whole cluster",
+                        "remove it; a role names its namespaces in spec.allow");
+            }
+            return checkedName("name", name, metadata, Names::objectProblem)
+                    .map(text -> ObjectRef.of(kind, text));
         }
         Optional<String> namespace =
                 checkedName(
@@ -184,8 +201,13 @@ final class DocumentReader {
     private static Optional<DesiredObject> object(
             ObjectRef ref, Labels labels, FieldReader spec, Origin origin) {
         return switch (ref.kind()) {
-            case NAMESPACE ->
-                    Optional.of(new DesiredNamespace(ref.namespaceName(), labels, origin));
+            case NAMESPACE -> {
+                FieldReader quota = spec.mapping("quota");
+                Integer partitions = quota.integer("partitions", 0, Integer.MAX_VALUE).orElse(null);
+                quota.finish();
+                yield Optional.of(
+                        new DesiredNamespace(ref.namespaceName(), labels, partitions, origin));
+            }
             case STREAM -> {
                 QualifiedName name = ref.qualified();
                 yield StreamFields.read(spec)
@@ -201,6 +223,11 @@ final class DocumentReader {
                             .map(pipeline ->
                                     new DesiredObject.DesiredPipeline(
                                             ref.qualified(), labels, pipeline, origin));
+            case ROLE ->
+                    Optional.of(new DesiredRole(ref.name(), labels, RoleFields.read(spec), origin));
+            case ISSUER ->
+                    IssuerFields.read(spec)
+                            .map(issuer -> new DesiredIssuer(ref.name(), labels, issuer, origin));
             case USER, TOKEN -> Optional.empty();
         };
     }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
+import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
+import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.cluster.document.Origin;
@@ -23,7 +25,9 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
+import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
@@ -85,7 +89,11 @@ class DdlRendererTest {
                     new DesiredObject.DesiredPipeline(
                             pipeline.name(), object.meta().labels(), pipeline.spec(), Origin.NONE);
             case NamespaceInfo namespace ->
-                    new DesiredNamespace(namespace.name(), labels, Origin.NONE);
+                    new DesiredNamespace(
+                            namespace.name(), labels, namespace.maxPartitions(), Origin.NONE);
+            case RoleInfo role -> new DesiredRole(role.name(), labels, role.spec(), Origin.NONE);
+            case IssuerInfo issuer ->
+                    new DesiredIssuer(issuer.name(), labels, issuer.spec(), Origin.NONE);
             case StreamInfo stream ->
                     new DesiredStream(
                             stream.name(), labels, StreamWish.of(stream.spec()), Origin.NONE);

@@ -145,6 +145,7 @@ public final class ReplicaDirector implements ControllerListener {
                         MetadataEvent.NodeChanged _,
                         MetadataEvent.NodeRemoved _,
                         MetadataEvent.LevelReached _,
+                        MetadataEvent.AccessChanged _,
                         MetadataEvent.NamespaceCreated _,
                         MetadataEvent.NamespaceChanged _,
                         MetadataEvent.NamespaceDeleted _,

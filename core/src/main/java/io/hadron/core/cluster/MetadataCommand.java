@@ -19,7 +19,25 @@ import org.jspecify.annotations.Nullable;
  * The commands that change metadata. Each may be sent again after an unknown outcome; its own text
  * says with what effect.
  */
-public sealed interface MetadataCommand {
+public sealed interface MetadataCommand
+        permits AccessCommand,
+                MetadataCommand.RegisterNode,
+                MetadataCommand.NodeStarted,
+                MetadataCommand.NodesLost,
+                MetadataCommand.NodeReachable,
+                MetadataCommand.SetNodeMode,
+                MetadataCommand.SetNodeProperties,
+                MetadataCommand.RemoveNode,
+                MetadataCommand.StartTerms,
+                MetadataCommand.SetLearners,
+                MetadataCommand.ReportCaughtUp,
+                MetadataCommand.ForceRecovery,
+                MetadataCommand.ForceController,
+                MetadataCommand.ApplyChangeSet,
+                MetadataCommand.ReportEstablished,
+                MetadataCommand.RaiseLevel,
+                MetadataCommand.AllocateProducerIds,
+                MetadataCommand.ConfirmPurges {
     /** The most entries in one batched command. */
     int MAX_BATCH = 20_000;
 

@@ -25,6 +25,9 @@ public sealed interface MetadataEvent {
 
     record LevelReached(int level) implements MetadataEvent {}
 
+    /** Rights may have changed: {@link AccessView#version} has a new value. */
+    record AccessChanged(long version) implements MetadataEvent {}
+
     record NamespaceCreated(NamespaceInfo namespace) implements MetadataEvent {}
 
     record NamespaceChanged(NamespaceInfo namespace) implements MetadataEvent {}

@@ -139,6 +139,14 @@ public sealed interface MetadataOutcome {
     /** The number of purges that were still open. */
     record PurgesConfirmed(int count) implements MetadataOutcome {}
 
+    /**
+     * An {@link AccessCommand} has taken effect.
+     *
+     * @param version a version of the metadata that contains the effect
+     * @param repeated true if nothing was left to do
+     */
+    record AccessChanged(long version, boolean repeated) implements MetadataOutcome {}
+
     /** The command was refused, for one or more reasons. */
     record Rejected(List<Problem> problems) implements MetadataOutcome {
         public Rejected {

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster;
 
+import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -75,6 +76,12 @@ public interface MetadataView {
 
     /** All pipelines, by id. */
     Collection<PipelineInfo> pipelines();
+
+    /** Roles, issuers, credentials, and the security modes of the nodes. */
+    AccessView access();
+
+    /** The remembered changes of objects, users and tokens after a version, oldest first. */
+    Iterable<CompletedRequest> changesAfter(long version);
 
     /** The object that a document names, or null. */
     @Nullable SchemaObject object(ObjectRef ref);

@@ -11,7 +11,9 @@ public enum Kind {
     GROUP("Group", true),
     PIPELINE("Pipeline", true),
     USER("User", false),
-    TOKEN("Token", false);
+    TOKEN("Token", false),
+    ROLE("Role", true),
+    ISSUER("Issuer", true);
 
     private final String text;
     private final boolean available;
@@ -26,7 +28,7 @@ public enum Kind {
         return Arrays.stream(values()).filter(kind -> kind.text.equals(text)).findFirst();
     }
 
-    /** Returns the kinds that this version supports. */
+    /** Returns the kinds that documents may have. */
     public static List<Kind> availableKinds() {
         return Arrays.stream(values()).filter(Kind::available).toList();
     }
@@ -36,9 +38,22 @@ public enum Kind {
         return text;
     }
 
-    /** Whether this version supports the kind. Documents of other kinds are refused. */
+    /** Returns true if documents may have this kind. Users and tokens are made by commands. */
     public boolean available() {
         return available;
+    }
+
+    /** Returns true for the kinds that decide on access. They belong to the whole cluster. */
+    public boolean isAccess() {
+        return switch (this) {
+            case USER, TOKEN, ROLE, ISSUER -> true;
+            case NAMESPACE, STREAM, GROUP, PIPELINE -> false;
+        };
+    }
+
+    /** Returns true if objects of this kind lie inside a namespace. */
+    public boolean inNamespace() {
+        return this != NAMESPACE && !isAccess();
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.util.Comparator;
 
 /**
  * A reference to an object by kind and name, such as {@code Stream/shop/orders} or {@code
- * Namespace/shop}. The namespace field is empty for a Namespace. References sort by kind
- * (namespaces first), namespace and name.
+ * Namespace/shop}. The namespace field is empty for kinds outside namespaces. References sort by
+ * kind (namespaces first), namespace and name.
  */
 public record ObjectRef(Kind kind, String namespace, String name) implements Comparable<ObjectRef> {
     private static final Comparator<ObjectRef> ORDER =
@@ -19,6 +19,11 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
                 throw new IllegalArgumentException("a namespace cannot be inside a namespace");
             }
             name = new NamespaceName(name).value();
+        } else if (kind.isAccess()) {
+            if (!namespace.isEmpty()) {
+                throw new IllegalArgumentException("the kind " + kind + " has no namespace");
+            }
+            name = new ObjectName(name).value();
         } else {
             namespace = new NamespaceName(namespace).value();
             name = new ObjectName(name).value();
@@ -37,7 +42,12 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
         return of(Kind.GROUP, name);
     }
 
-    /** Creates a reference to an object of any kind except Namespace. */
+    /** Creates a reference to an object outside namespaces. */
+    public static ObjectRef of(Kind kind, String name) {
+        return new ObjectRef(kind, "", name);
+    }
+
+    /** Creates a reference to an object inside a namespace. */
     public static ObjectRef of(Kind kind, QualifiedName name) {
         return new ObjectRef(kind, name.namespace().value(), name.name().value());
     }
@@ -55,21 +65,25 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "unknown kind " + Names.quoted(parts[0])));
-        if (parts.length != (kind == Kind.NAMESPACE ? 2 : 3)) {
+        if (parts.length != (kind.inNamespace() ? 3 : 2)) {
             throw new IllegalArgumentException(
-                    "expected KIND/NAMESPACE/NAME or Namespace/NAME, found " + Names.quoted(text));
+                    "expected "
+                            + (kind.isAccess() ? kind : "KIND/NAMESPACE/NAME or Namespace")
+                            + "/NAME, found "
+                            + Names.quoted(text));
         }
-        return kind == Kind.NAMESPACE
-                ? new ObjectRef(kind, "", parts[1])
-                : new ObjectRef(kind, parts[1], parts[2]);
+        return kind.inNamespace() ? new ObjectRef(kind, parts[1], parts[2]) : of(kind, parts[1]);
     }
 
-    /** Returns namespace and name. Not valid for a Namespace. */
+    /** Returns namespace and name. Valid only for kinds inside namespaces. */
     public QualifiedName qualified() {
         return QualifiedName.of(namespace, name);
     }
 
-    /** Returns the namespace of this object, or the object's own name if it is a Namespace. */
+    /**
+     * Returns the namespace of this object, or the object's own name if it is a Namespace. Not
+     * valid for {@linkplain Kind#isAccess kinds of access}.
+     */
     public NamespaceName namespaceName() {
         return new NamespaceName(kind == Kind.NAMESPACE ? name : namespace);
     }
@@ -81,6 +95,6 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
 
     @Override
     public String toString() {
-        return kind == Kind.NAMESPACE ? kind + "/" + name : kind + "/" + namespace + "/" + name;
+        return kind.inNamespace() ? kind + "/" + namespace + "/" + name : kind + "/" + name;
     }
 }

@@ -23,7 +23,8 @@ public enum ProblemCode {
             "Pipelines without triggers write to their own input, directly or through each other."),
     UNKNOWN_OBJECT("The object to delete does not exist."),
     IN_USE("Another object depends on this object."),
-    PROTECTED("The last node and the namespace default cannot be removed."),
+    PROTECTED(
+            "The last node and the namespace default cannot be removed. Built-in roles cannot be changed."),
     PARTITIONS_ONLY_GROW("The number of partitions cannot be reduced."),
     TOO_FEW_NODES("The cluster has fewer nodes than the stream needs replicas."),
     DATA_LOSS_NOT_ALLOWED(
@@ -31,7 +32,7 @@ public enum ProblemCode {
     STALE_REVISION("A newer revision of the branch is already deployed."),
     REVISION_REUSED("The same revision was already deployed with other content."),
     OTHER_BRANCH("Another branch manages the object."),
-    STATE_CHANGED("The schema changed after the plan was made."),
+    STATE_CHANGED("The schema or a credential changed after it was checked."),
     REQUEST_ID_REUSED("The request id was already used for another change set."),
     LIMIT_EXCEEDED(
             "The change exceeds the allowed number of objects, stages, partitions or nodes."),
@@ -42,7 +43,10 @@ public enum ProblemCode {
     ONLY_COPY("The node holds the only remaining copy of some data."),
     UNKNOWN_CONTROL_GROUP("The cluster has no control group with this number."),
     RECOVERY_NOT_POSSIBLE(
-            "No forced recovery: a majority is left, or the chosen node has no copy.");
+            "No forced recovery: a majority is left, or the chosen node has no copy."),
+    UNKNOWN_ROLE("The role exists neither in the cluster nor in the change set."),
+    ALREADY_EXISTS("A user or token of this name exists already."),
+    WEAKER_SECURITY("The cluster admits only nodes in the security mode required.");
 
     private final String meaning;
 

@@ -1,5 +1,7 @@
 package io.hadron.core.model;
 
+import org.jspecify.annotations.Nullable;
+
 /** An object that DDL can create, change and delete. */
 public sealed interface SchemaObject {
     ObjectMeta meta();
@@ -10,7 +12,17 @@ public sealed interface SchemaObject {
         return meta().id();
     }
 
-    record NamespaceInfo(ObjectMeta meta, NamespaceName name) implements SchemaObject {
+    /**
+     * A namespace.
+     *
+     * @param maxPartitions the quota for all its streams together; null = none
+     */
+    record NamespaceInfo(ObjectMeta meta, NamespaceName name, @Nullable Integer maxPartitions)
+            implements SchemaObject {
+        public NamespaceInfo(ObjectMeta meta, NamespaceName name) {
+            this(meta, name, null);
+        }
+
         @Override
         public ObjectRef ref() {
             return ObjectRef.namespace(name);
@@ -50,6 +62,20 @@ public sealed interface SchemaObject {
         @Override
         public ObjectRef ref() {
             return ObjectRef.of(Kind.PIPELINE, name);
+        }
+    }
+
+    record RoleInfo(ObjectMeta meta, String name, RoleSpec spec) implements SchemaObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.ROLE, name);
+        }
+    }
+
+    record IssuerInfo(ObjectMeta meta, String name, IssuerSpec spec) implements SchemaObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.ISSUER, name);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.hadron.raft.codec;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
+import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.AllocateProducerIds;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
@@ -24,7 +25,9 @@ import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
+import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
+import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Labels;
@@ -83,6 +86,7 @@ public final class CommandCodec {
             case ReportCaughtUp report -> out.setReportCaughtUp(MembershipCodec.encode(report));
             case ForceRecovery forced -> out.setForceRecovery(MembershipCodec.encode(forced));
             case ForceController forced -> out.setForceController(MembershipCodec.encode(forced));
+            case AccessCommand access -> out.setAccess(AccessCommandCodec.encode(access));
             case RaiseLevel raise -> out.setRaiseLevel(encode(raise));
             case ApplyChangeSet apply -> out.setApply(encode(apply));
             case ReportEstablished report -> out.setReportEstablished(encode(report));
@@ -139,6 +143,7 @@ public final class CommandCodec {
             case REPORT_CAUGHT_UP -> MembershipCodec.decode(command.getReportCaughtUp());
             case FORCE_RECOVERY -> MembershipCodec.decode(command.getForceRecovery());
             case FORCE_CONTROLLER -> MembershipCodec.decode(command.getForceController());
+            case ACCESS -> AccessCommandCodec.decode(command.getAccess());
             case RAISE_LEVEL -> decode(command.getRaiseLevel());
             case APPLY -> decode(command.getApply());
             case REPORT_ESTABLISHED -> decode(command.getReportEstablished());
@@ -242,7 +247,14 @@ public final class CommandCodec {
                         .setLine(place.line())
                         .setColumn(place.column());
         switch (object) {
-            case DesiredNamespace namespace -> {}
+            case DesiredNamespace namespace -> {
+                Integer quota = namespace.maxPartitions();
+                if (quota != null) {
+                    out.setMaxPartitions(quota);
+                }
+            }
+            case DesiredRole role -> out.setRole(AccessSpecCodec.encode(role.spec()));
+            case DesiredIssuer issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
             case DesiredStream stream -> out.setStream(SpecCodec.encode(stream.wish()));
             case DesiredObject.DesiredPipeline pipeline ->
                     out.setPipeline(SpecCodec.encode(pipeline.spec()));
@@ -257,7 +269,12 @@ public final class CommandCodec {
         Place place = new Place(files.get(object.getFile()), object.getLine(), object.getColumn());
         Origin origin = new Origin(place, new TreeMap<>());
         return switch (ref.kind()) {
-            case NAMESPACE -> new DesiredNamespace(ref.namespaceName(), labels, origin);
+            case NAMESPACE ->
+                    new DesiredNamespace(
+                            ref.namespaceName(),
+                            labels,
+                            object.hasMaxPartitions() ? object.getMaxPartitions() : null,
+                            origin);
             case STREAM ->
                     new DesiredStream(
                             ref.qualified(), labels, SpecCodec.decode(object.getStream()), origin);
@@ -270,6 +287,12 @@ public final class CommandCodec {
                             labels,
                             SpecCodec.decodePipeline(object.getPipeline()),
                             origin);
+            case ROLE ->
+                    new DesiredRole(
+                            ref.name(), labels, AccessSpecCodec.decode(object.getRole()), origin);
+            case ISSUER ->
+                    new DesiredIssuer(
+                            ref.name(), labels, AccessSpecCodec.decode(object.getIssuer()), origin);
             case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
         };
     }

@@ -3,7 +3,8 @@ package io.hadron.raft.codec;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
-import io.hadron.core.cluster.state.CompletedRequest;
+import io.hadron.core.cluster.document.CompletedRequest;
+import io.hadron.core.cluster.state.AccessEntry;
 import io.hadron.core.cluster.state.Counters;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.cluster.state.StateKey;
@@ -58,6 +59,7 @@ public final class EntryCodec {
                     out.setRequest(encode(request));
             case StateEntry.BranchEntry(var branch) -> out.setBranch(ValueCodec.encode(branch));
             case StateEntry.AuditEntry(AuditRecord done) -> out.setAudit(encode(done));
+            case AccessEntry access -> out.setAccess(AccessEntryCodec.encode(access));
         }
         return out.build().toByteArray();
     }
@@ -83,6 +85,7 @@ public final class EntryCodec {
             case REQUEST -> new StateEntry.RequestEntry(decode(entry.getRequest()));
             case BRANCH -> new StateEntry.BranchEntry(ValueCodec.decode(entry.getBranch()));
             case AUDIT -> new StateEntry.AuditEntry(decode(entry.getAudit()));
+            case ACCESS -> AccessEntryCodec.decode(entry.getAccess());
             case ENTRY_NOT_SET -> throw new UnreadableEntryException("an entry of a newer version");
         };
     }
@@ -213,7 +216,9 @@ public final class EntryCodec {
                 CrcRequest.newBuilder()
                         .setVersion(request.version())
                         .setRequestId(request.requestId())
-                        .setFingerprint(request.fingerprint());
+                        .setFingerprint(request.fingerprint())
+                        .setTimeMs(request.timeMs())
+                        .setPrevious(request.previous());
         request.changes().forEach(change -> out.addChanges(encode(change)));
         return out.build();
     }
@@ -221,7 +226,12 @@ public final class EntryCodec {
     private static CompletedRequest decode(CrcRequest request) {
         List<AppliedChange> changes = decode(request.getChangesList());
         return new CompletedRequest(
-                request.getVersion(), request.getRequestId(), request.getFingerprint(), changes);
+                request.getVersion(),
+                request.getRequestId(),
+                request.getFingerprint(),
+                changes,
+                request.getTimeMs(),
+                request.getPrevious());
     }
 
     static CrcChange encode(AppliedChange change) {

@@ -7,13 +7,15 @@ import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.wire.CrcObject;
 
-/** Encodes stored namespaces, streams, consumer groups and pipelines. */
+/** Encodes the stored objects of all kinds of documents. */
 final class ObjectCodec {
     private ObjectCodec() {}
 
@@ -32,7 +34,14 @@ final class ObjectCodec {
             out.setManaged(ValueCodec.encode(managed));
         }
         switch (object) {
-            case NamespaceInfo namespace -> {}
+            case NamespaceInfo namespace -> {
+                Integer quota = namespace.maxPartitions();
+                if (quota != null) {
+                    out.setMaxPartitions(quota);
+                }
+            }
+            case RoleInfo role -> out.setRole(AccessSpecCodec.encode(role.spec()));
+            case IssuerInfo issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
             case StreamInfo stream -> out.setStream(SpecCodec.encode(StreamWish.of(stream.spec())));
             case GroupInfo group ->
                     out.setGroup(SpecCodec.encode(group.spec()))
@@ -55,7 +64,11 @@ final class ObjectCodec {
                         object.getCreatedMs(),
                         object.getChangedMs());
         return switch (ref.kind()) {
-            case NAMESPACE -> new NamespaceInfo(meta, ref.namespaceName());
+            case NAMESPACE ->
+                    new NamespaceInfo(
+                            meta,
+                            ref.namespaceName(),
+                            object.hasMaxPartitions() ? object.getMaxPartitions() : null);
             case STREAM -> new StreamInfo(meta, ref.qualified(), streamSpec(object));
             case GROUP ->
                     new GroupInfo(
@@ -69,6 +82,9 @@ final class ObjectCodec {
                             ref.qualified(),
                             new ObjectId(object.getStreamId()),
                             SpecCodec.decodePipeline(object.getPipeline()));
+            case ROLE -> new RoleInfo(meta, ref.name(), AccessSpecCodec.decode(object.getRole()));
+            case ISSUER ->
+                    new IssuerInfo(meta, ref.name(), AccessSpecCodec.decode(object.getIssuer()));
             case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
         };
     }

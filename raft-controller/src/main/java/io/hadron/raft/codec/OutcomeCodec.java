@@ -24,6 +24,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.proto.wire.CrcAccessChanged;
 import io.hadron.proto.wire.CrcChangeSetApplied;
 import io.hadron.proto.wire.CrcEstablishedReported;
 import io.hadron.proto.wire.CrcGroupTerms;
@@ -86,6 +87,11 @@ public final class OutcomeCodec {
                                     .addAllRefused(
                                             refused.stream().map(OutcomeCodec::encode).toList()));
             case CaughtUpReported(int accepted) -> out.setCaughtUpReported(accepted);
+            case MetadataOutcome.AccessChanged(long version, boolean repeated) ->
+                    out.setAccessChanged(
+                            CrcAccessChanged.newBuilder()
+                                    .setVersion(version)
+                                    .setRepeatedRequest(repeated));
             case LevelRaised(int from, int to) ->
                     out.setLevelRaised(CrcLevelRaised.newBuilder().setFrom(from).setTo(to));
             case RecoveryForced(var groups) ->
@@ -163,6 +169,10 @@ public final class OutcomeCodec {
             case LEVEL_RAISED ->
                     new LevelRaised(
                             outcome.getLevelRaised().getFrom(), outcome.getLevelRaised().getTo());
+            case ACCESS_CHANGED ->
+                    new MetadataOutcome.AccessChanged(
+                            outcome.getAccessChanged().getVersion(),
+                            outcome.getAccessChanged().getRepeatedRequest());
             case OUTCOME_NOT_SET ->
                     throw new UnreadableEntryException("an outcome of a newer version");
         };

@@ -42,8 +42,10 @@ final class ValueCodec {
                     case STREAM -> CrcKind.CRC_STREAM;
                     case GROUP -> CrcKind.CRC_GROUP;
                     case PIPELINE -> CrcKind.CRC_PIPELINE;
-                    case USER, TOKEN ->
-                            throw new IllegalArgumentException(ref + " is not available yet");
+                    case ROLE -> CrcKind.CRC_ROLE;
+                    case ISSUER -> CrcKind.CRC_ISSUER;
+                    case USER -> CrcKind.CRC_USER;
+                    case TOKEN -> CrcKind.CRC_TOKEN;
                 };
         return CrcRef.newBuilder()
                 .setKind(kind)
@@ -59,6 +61,10 @@ final class ValueCodec {
                     case CRC_STREAM -> Kind.STREAM;
                     case CRC_GROUP -> Kind.GROUP;
                     case CRC_PIPELINE -> Kind.PIPELINE;
+                    case CRC_ROLE -> Kind.ROLE;
+                    case CRC_ISSUER -> Kind.ISSUER;
+                    case CRC_USER -> Kind.USER;
+                    case CRC_TOKEN -> Kind.TOKEN;
                     case CRC_KIND_MISSING, UNRECOGNIZED -> throw unknown("kind", ref);
                 };
         return new ObjectRef(kind, ref.getNamespace(), ref.getName());

@@ -1,10 +1,12 @@
 package io.hadron.raft.command;
 
 import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.controller.SubmitResult.Done;
 import io.hadron.core.cluster.controller.SubmitResult.Unavailable;
 import io.hadron.core.cluster.controller.SubmitResult.Unknown;
+import io.hadron.core.cluster.machine.AccessLevel;
 import io.hadron.raft.ControllerMetrics;
 import io.hadron.raft.codec.CommandCodec;
 import io.hadron.raft.codec.OutcomeMessage;
@@ -14,6 +16,7 @@ import io.hadron.raft.host.RaftSettings;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -58,6 +61,26 @@ public final class Submitter {
                 .handle(Submitter::result)
                 .whenComplete((answer, never) ->
                         metrics.answered(name, System.nanoTime() - start, answer instanceof Done));
+    }
+
+    /**
+     * Submits a command that was too new for this node's metadata, if the level has just been
+     * raised. Otherwise refuses it without a log entry.
+     */
+    public CompletionStage<SubmitResult> submitIfLevelAllows(
+            MetadataCommand command, CompletionStage<MetadataView> fresh) {
+        return fresh.handle(
+                        (view, failure) -> {
+                            if (view != null && !AccessLevel.isTooNew(view, command)) {
+                                return submit(command);
+                            }
+                            return CompletableFuture.<SubmitResult>completedFuture(
+                                    view == null
+                                            ? new Unavailable(
+                                                    "no controller confirms the cluster's feature level")
+                                            : new Done(AccessLevel.refusal(view, command)));
+                        })
+                .thenCompose(result -> result);
     }
 
     private static SubmitResult result(

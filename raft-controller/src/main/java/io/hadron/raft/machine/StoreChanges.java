@@ -48,10 +48,11 @@ final class StoreChanges {
      * True if records may be acknowledged because of this change. Such a change is synced before it
      * takes effect. Otherwise, after a power cut, damage to its entry in the log would look like a
      * write that never finished, and the node would go on without a stream, or give out a producer
-     * id twice.
+     * id twice. A change of rights counts too, so that a revoked token stays revoked.
      */
     static boolean guardsRecords(Transition transition) {
         return transition.outcome() instanceof MetadataOutcome.ProducerIdsAllocated
+                || transition.state().access().version() == transition.state().version()
                 || (transition.outcome() instanceof MetadataOutcome.ChangeSetApplied applied
                         && applied.changes().stream()
                                 .anyMatch(change -> change.ref().kind() != Kind.NAMESPACE));

@@ -88,7 +88,11 @@ record Backlogs(
         return switch (object) {
             case SchemaObject.GroupInfo group -> group.streamId();
             case SchemaObject.PipelineInfo pipeline -> pipeline.streamId();
-            case SchemaObject.StreamInfo _, SchemaObject.NamespaceInfo _ -> object.id();
+            case SchemaObject.StreamInfo _,
+                    SchemaObject.NamespaceInfo _,
+                    SchemaObject.RoleInfo _,
+                    SchemaObject.IssuerInfo _ ->
+                    object.id();
         };
     }
 

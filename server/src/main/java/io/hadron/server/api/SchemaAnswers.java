@@ -10,6 +10,7 @@ import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.model.BuiltInRoles;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
@@ -148,6 +149,7 @@ final class SchemaAnswers {
                     MetadataOutcome.LearnersSet _,
                     MetadataOutcome.CaughtUpReported _,
                     MetadataOutcome.LevelRaised _,
+                    MetadataOutcome.AccessChanged _,
                     MetadataOutcome.RecoveryForced _ ->
                     throw new IllegalStateException("a change set was answered with " + outcome);
         };
@@ -203,15 +205,20 @@ final class SchemaAnswers {
         all.addAll(view.streams());
         all.addAll(view.groups());
         all.addAll(view.pipelines());
+        // Only on request: released programs expect every other kind to have a namespace.
+        if (!request.getKind().isEmpty()) {
+            all.addAll(view.access().roles());
+            all.addAll(view.access().issuers());
+        }
         for (SchemaObject object : all) {
             ObjectRef ref = object.ref();
             String namespace = ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace();
             boolean hidden =
-                    ref.namespaceName().equals(NamespaceName.SYSTEM)
+                    namespace.equals(NamespaceName.SYSTEM.value())
                             && request.getNamespace().isEmpty();
             if (!hidden
                     && matches(request.getKind(), ref.kind().text())
-                    && matches(request.getNamespace(), namespace)
+                    && (ref.kind().isAccess() || matches(request.getNamespace(), namespace))
                     && matches(request.getName(), ref.name())
                     && guard.shows(object)) {
                 response.addObjects(info(object));
@@ -231,7 +238,10 @@ final class SchemaAnswers {
         }
         DescribeResponse.Builder response = DescribeResponse.newBuilder().setObject(info(object));
         switch (object) {
-            case SchemaObject.NamespaceInfo _, SchemaObject.PipelineInfo _ -> {}
+            case SchemaObject.NamespaceInfo _,
+                    SchemaObject.RoleInfo _,
+                    SchemaObject.IssuerInfo _,
+                    SchemaObject.PipelineInfo _ -> {}
             case SchemaObject.StreamInfo stream -> response.addAllPartitions(partitions.of(stream));
             case SchemaObject.GroupInfo group -> response.setGroup(groups.info(group));
         }
@@ -242,7 +252,7 @@ final class SchemaAnswers {
         Managed managed = object.meta().managed();
         return ObjectInfo.newBuilder()
                 .setRef(SchemaWire.ref(object.ref()))
-                .setId(object.id().value())
+                .setId(BuiltInRoles.contains(object.ref()) ? 0 : object.id().value())
                 .setRevision(object.meta().revision())
                 .setYaml(DdlRenderer.yaml(object))
                 .setBranch(managed == null ? "" : managed.branch())

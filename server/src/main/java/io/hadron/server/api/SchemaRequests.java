@@ -14,6 +14,7 @@ import io.hadron.proto.wire.DeleteRequest;
 import io.hadron.server.api.access.Needs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 
 /** Reads the documents and names in requests on the schema, without a look at the metadata. */
@@ -35,7 +36,9 @@ final class SchemaRequests {
         List<ObjectRef> refs = new ArrayList<>();
         for (io.hadron.proto.wire.ObjectRef object : request.getObjectsList()) {
             refs.add(ref(object));
-            requireOwn(refs.getLast().namespaceName());
+            if (!refs.getLast().kind().isAccess()) {
+                requireOwn(refs.getLast().namespaceName());
+            }
         }
         ChangeSet.Options options =
                 request.getAllowDataLoss()
@@ -82,10 +85,16 @@ final class SchemaRequests {
                                                 + object.getKind()
                                                 + "; known: "
                                                 + Kind.availableKinds()));
+        if (!kind.available()) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_REQUEST,
+                    "users and tokens are not documents; see: hadron "
+                            + kind.text().toLowerCase(Locale.ROOT)
+                            + " --help");
+        }
         try {
-            return kind == Kind.NAMESPACE
-                    ? ObjectRef.namespace(new NamespaceName(object.getName()))
-                    : new ObjectRef(kind, object.getNamespace(), object.getName());
+            return new ObjectRef(
+                    kind, kind.inNamespace() ? object.getNamespace() : "", object.getName());
         } catch (IllegalArgumentException e) {
             throw new RequestFailure(ErrorCode.INVALID_NAME, String.valueOf(e.getMessage()));
         }

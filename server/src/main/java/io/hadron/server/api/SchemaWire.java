@@ -114,7 +114,13 @@ final class SchemaWire {
             case DATA_LOSS_NOT_ALLOWED, ONLY_COPY -> ErrorCode.DATA_LOSS_NOT_ALLOWED;
             case STALE_REVISION, REVISION_REUSED, OTHER_BRANCH, STATE_CHANGED, REQUEST_ID_REUSED ->
                     ErrorCode.REVISION_CONFLICT;
-            case IN_USE, PROTECTED, OLD_NODE, NODE_NOT_DRAINED, RECOVERY_NOT_POSSIBLE ->
+            case IN_USE,
+                    PROTECTED,
+                    OLD_NODE,
+                    NODE_NOT_DRAINED,
+                    RECOVERY_NOT_POSSIBLE,
+                    ALREADY_EXISTS,
+                    WEAKER_SECURITY ->
                     ErrorCode.IN_USE;
             case UNKNOWN_OBJECT, UNKNOWN_NODE, UNKNOWN_CONTROL_GROUP -> ErrorCode.UNKNOWN_OBJECT;
             case LIMIT_EXCEEDED -> ErrorCode.LIMIT_EXCEEDED;
@@ -130,6 +136,7 @@ final class SchemaWire {
                     DUPLICATE_OBJECT,
                     UNKNOWN_NAMESPACE,
                     UNKNOWN_STREAM,
+                    UNKNOWN_ROLE,
                     UNKNOWN_STAGE,
                     UNKNOWN_OUTPUT,
                     DUPLICATE_STAGE,

@@ -70,7 +70,8 @@ public final class ServingWatch {
         SchemaObject object = view.object(ref);
         return switch (object) {
             case null -> true;
-            case SchemaObject.NamespaceInfo _ -> true;
+            case SchemaObject.NamespaceInfo _, SchemaObject.RoleInfo _, SchemaObject.IssuerInfo _ ->
+                    true;
             case SchemaObject.StreamInfo stream ->
                     established(view, ControlGroupKind.SPC, stream.id());
             case SchemaObject.GroupInfo group ->

@@ -3,6 +3,7 @@ package io.hadron.core.cluster.document;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
@@ -10,6 +11,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +27,14 @@ public sealed interface DesiredObject {
     /** The same document with another origin. */
     DesiredObject withOrigin(Origin other);
 
-    record DesiredNamespace(NamespaceName name, Labels labels, Origin origin)
+    record DesiredNamespace(
+            NamespaceName name, Labels labels, @Nullable Integer maxPartitions, Origin origin)
             implements DesiredObject {
+        /** A namespace without a quota. */
+        public DesiredNamespace(NamespaceName name, Labels labels, Origin origin) {
+            this(name, labels, null, origin);
+        }
+
         @Override
         public ObjectRef ref() {
             return ObjectRef.namespace(name);
@@ -34,7 +42,21 @@ public sealed interface DesiredObject {
 
         @Override
         public DesiredNamespace withOrigin(Origin other) {
-            return new DesiredNamespace(name, labels, other);
+            return new DesiredNamespace(name, labels, maxPartitions, other);
+        }
+
+        /** Leaves out an absent quota, so that older builds compute the same fingerprint. */
+        @Override
+        public String toString() {
+            String quota = maxPartitions == null ? "" : ", maxPartitions=" + maxPartitions;
+            return "DesiredNamespace[name="
+                    + name
+                    + ", labels="
+                    + labels
+                    + quota
+                    + ", origin="
+                    + origin
+                    + "]";
         }
     }
 
@@ -74,6 +96,32 @@ public sealed interface DesiredObject {
         @Override
         public DesiredPipeline withOrigin(Origin other) {
             return new DesiredPipeline(name, labels, spec, other);
+        }
+    }
+
+    record DesiredRole(String name, Labels labels, RoleSpec spec, Origin origin)
+            implements DesiredObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.ROLE, name);
+        }
+
+        @Override
+        public DesiredRole withOrigin(Origin other) {
+            return new DesiredRole(name, labels, spec, other);
+        }
+    }
+
+    record DesiredIssuer(String name, Labels labels, IssuerSpec spec, Origin origin)
+            implements DesiredObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.ISSUER, name);
+        }
+
+        @Override
+        public DesiredIssuer withOrigin(Origin other) {
+            return new DesiredIssuer(name, labels, spec, other);
         }
     }
 

@@ -5,13 +5,14 @@ import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.PlannedChange;
 import io.hadron.core.cluster.planner.Planner;
-import io.hadron.core.cluster.state.CompletedRequest;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
@@ -87,7 +88,8 @@ final class ChangeSetApplier {
     }
 
     private void finish(ApplyChangeSet command, List<AppliedChange> applied) {
-        if (applied.stream().anyMatch(change -> change.action() != ChangeAction.NONE)) {
+        boolean changed = applied.stream().anyMatch(change -> change.action() != ChangeAction.NONE);
+        if (changed) {
             editor.put(editor.counters().withSchemaVersion(editor.version()));
         }
         Managed managed = command.changes().options().managed();
@@ -95,27 +97,9 @@ final class ChangeSetApplier {
             editor.put(new StateEntry.BranchEntry(managed));
         }
         String requestId = command.changes().requestId();
-        if (!requestId.isEmpty()) {
-            remember(
-                    new CompletedRequest(
-                            editor.version(), requestId, command.fingerprint(), applied));
-        }
-    }
-
-    private void remember(CompletedRequest request) {
-        List<CompletedRequest> known = new ArrayList<>(state.requests());
-        known.add(request);
-        editor.put(new StateEntry.RequestEntry(request));
-        int changes = known.stream().mapToInt(done -> done.changes().size()).sum();
-        int count = known.size();
-        for (CompletedRequest oldest : known.subList(0, known.size() - 1)) {
-            if (count <= CompletedRequest.MAX_REMEMBERED
-                    && changes <= CompletedRequest.MAX_REMEMBERED_CHANGES) {
-                break;
-            }
-            editor.remove(new StateEntry.RequestEntry(oldest));
-            count--;
-            changes -= oldest.changes().size();
+        if (!requestId.isEmpty() || (changed && state.featureLevel() >= FeatureLevel.ACCESS)) {
+            new RequestMemory(state, editor)
+                    .remember(requestId, command.fingerprint(), applied, command.timeMs());
         }
     }
 

@@ -7,6 +7,7 @@ import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import java.util.List;
@@ -51,6 +52,9 @@ final class ControllerLoss {
             }
         }
         LevelApplier.afterLoss(editor);
+        if (editor.featureLevel() >= FeatureLevel.ACCESS) {
+            editor.rightsChanged();
+        }
         editor.put(
                 new AuditRecord(
                         editor.version(),

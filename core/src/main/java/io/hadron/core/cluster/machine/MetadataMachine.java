@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.machine;
 
+import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.AllocateProducerIds;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
@@ -70,10 +71,34 @@ public final class MetadataMachine {
                     case RaiseLevel raise -> new LevelApplier(state, editor).apply(raise);
                     case AllocateProducerIds request -> apply(editor, request);
                     case ConfirmPurges confirmed -> apply(editor, confirmed);
+                    case AccessCommand access -> apply(state, editor, access);
                 };
         Transition transition = editor.finish(outcome);
         check(state, transition);
         return transition;
+    }
+
+    private static MetadataOutcome apply(
+            MetadataState state, MetadataEditor editor, AccessCommand command) {
+        if (AccessLevel.isTooNew(state, command)) {
+            return AccessLevel.refusal(state, command);
+        }
+        AccessEdits edits = new AccessEdits(state, editor);
+        return switch (command) {
+            case AccessCommand.CreateToken create -> new TokenApplier(editor, edits).apply(create);
+            case AccessCommand.ReplaceAdminToken replace ->
+                    new TokenApplier(editor, edits).apply(replace);
+            case AccessCommand.RevokeToken revoke -> new TokenApplier(editor, edits).apply(revoke);
+            case AccessCommand.NoteTokenUse use -> new TokenApplier(editor, edits).apply(use);
+            case AccessCommand.CreateUser create -> new UserApplier(editor, edits).apply(create);
+            case AccessCommand.SetPassword set -> new UserApplier(editor, edits).apply(set);
+            case AccessCommand.DeleteUser delete -> new UserApplier(editor, edits).apply(delete);
+            case AccessCommand.StartSession start -> new SessionApplier(editor, edits).apply(start);
+            case AccessCommand.EndSession end -> new SessionApplier(editor, edits).apply(end);
+            case AccessCommand.SweepExpired sweep -> new Expiry(editor).apply(sweep);
+            case AccessCommand.ReportSecurityMode report -> new SecurityLatch(editor).apply(report);
+            case AccessCommand.UndoRequired undo -> new SecurityLatch(editor).apply(undo);
+        };
     }
 
     private static MetadataOutcome apply(MetadataEditor editor, AllocateProducerIds request) {

@@ -106,6 +106,7 @@ final class NodeRemoval {
         // In states written by old builds the counter may be too low.
         int next = Math.max(editor.counters().nextNodeId(), node.id().value() + 1);
         editor.put(editor.counters().withNextNodeId(next));
+        new SecurityLatch(editor).removed(node.id());
         forgetPurges(node.id());
         leaveGroups(node.id());
     }

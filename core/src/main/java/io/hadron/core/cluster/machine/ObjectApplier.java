@@ -10,6 +10,7 @@ import io.hadron.core.cluster.planner.Target;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
+import io.hadron.core.model.BuiltInRoles;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
@@ -18,8 +19,10 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import java.util.Objects;
@@ -80,12 +83,24 @@ final class ObjectApplier {
                         editor.nextObjectId(), target.labels(), options.managed(), timeMs);
         return switch (target) {
             case Target.NamespaceTarget namespace ->
-                    createNamespace(new NamespaceInfo(meta, ref.namespaceName()));
+                    createNamespace(
+                            new NamespaceInfo(
+                                    meta, ref.namespaceName(), namespace.maxPartitions()));
             case Target.StreamTarget(Labels labels, StreamSpec spec) ->
                     createStream(new StreamInfo(meta, ref.qualified(), spec));
             case Target.GroupTarget(Labels labels, GroupSpec spec) -> createGroup(ref, meta, spec);
             case Target.PipelineTarget wanted -> createPipeline(ref, meta, wanted.spec());
+            case Target.RoleTarget wanted ->
+                    createAccess(new RoleInfo(meta, ref.name(), wanted.spec()));
+            case Target.IssuerTarget wanted ->
+                    createAccess(new IssuerInfo(meta, ref.name(), wanted.spec()));
         };
+    }
+
+    private SchemaObject createAccess(SchemaObject object) {
+        editor.put(object);
+        editor.rightsChanged();
+        return object;
     }
 
     private NamespaceInfo createNamespace(NamespaceInfo namespace) {
@@ -130,13 +145,24 @@ final class ObjectApplier {
         ObjectMeta meta = now.meta().changed(target.labels(), owner, timeMs);
         SchemaObject next = changed(now, meta, target);
         editor.put(next);
-        editor.emit(
-                switch (next) {
-                    case NamespaceInfo namespace -> new MetadataEvent.NamespaceChanged(namespace);
-                    case StreamInfo stream -> new MetadataEvent.StreamChanged(stream);
-                    case GroupInfo group -> new MetadataEvent.GroupChanged(group);
-                    case PipelineInfo pipeline -> new MetadataEvent.PipelineChanged(pipeline);
-                });
+        switch (next) {
+            case NamespaceInfo namespace ->
+                    editor.emit(new MetadataEvent.NamespaceChanged(namespace));
+            case StreamInfo stream -> editor.emit(new MetadataEvent.StreamChanged(stream));
+            case GroupInfo group -> editor.emit(new MetadataEvent.GroupChanged(group));
+            case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+            case RoleInfo role -> {
+                if (!role.spec().equals(((RoleInfo) now).spec())) {
+                    editor.rightsChanged();
+                }
+            }
+            case IssuerInfo issuer -> {
+                // A deployment that only stamps new labels must not log everybody out.
+                if (!issuer.spec().equals(((IssuerInfo) now).spec())) {
+                    AccessEdits.endSessions(editor, issuer.id().value());
+                }
+            }
+        }
         if (now instanceof StreamInfo before && next instanceof StreamInfo after) {
             partitions.add(after, before.spec().partitions());
         }
@@ -145,14 +171,24 @@ final class ObjectApplier {
 
     private static SchemaObject changed(SchemaObject now, ObjectMeta meta, Target target) {
         return switch (now) {
-            case NamespaceInfo namespace -> new NamespaceInfo(meta, namespace.name());
+            case NamespaceInfo namespace when target instanceof Target.NamespaceTarget to ->
+                    new NamespaceInfo(meta, namespace.name(), to.maxPartitions());
             case StreamInfo stream when target instanceof Target.StreamTarget to ->
                     new StreamInfo(meta, stream.name(), to.spec());
             case GroupInfo group when target instanceof Target.GroupTarget to ->
                     new GroupInfo(meta, group.name(), group.streamId(), to.spec());
             case PipelineInfo pipeline when target instanceof Target.PipelineTarget to ->
                     new PipelineInfo(meta, pipeline.name(), pipeline.streamId(), to.spec());
-            case StreamInfo _, GroupInfo _, PipelineInfo _ ->
+            case RoleInfo role when target instanceof Target.RoleTarget to ->
+                    new RoleInfo(meta, role.name(), to.spec());
+            case IssuerInfo issuer when target instanceof Target.IssuerTarget to ->
+                    new IssuerInfo(meta, issuer.name(), to.spec());
+            case NamespaceInfo _,
+                    StreamInfo _,
+                    GroupInfo _,
+                    PipelineInfo _,
+                    RoleInfo _,
+                    IssuerInfo _ ->
                     throw new IllegalArgumentException(now + ": " + target);
         };
     }
@@ -160,13 +196,16 @@ final class ObjectApplier {
     /** Keeps the content, but records a newer revision of the branch that manages the object. */
     private SchemaObject keep(SchemaObject now) {
         @Nullable Managed owner = Ownership.next(now.meta(), false, options);
-        if (Objects.equals(owner, now.meta().managed())) {
+        if (Objects.equals(owner, now.meta().managed()) || BuiltInRoles.contains(now.ref())) {
             return now;
         }
         ObjectMeta meta = now.meta().managedBy(owner);
         SchemaObject next =
                 switch (now) {
-                    case NamespaceInfo namespace -> new NamespaceInfo(meta, namespace.name());
+                    case NamespaceInfo namespace ->
+                            new NamespaceInfo(meta, namespace.name(), namespace.maxPartitions());
+                    case RoleInfo role -> new RoleInfo(meta, role.name(), role.spec());
+                    case IssuerInfo issuer -> new IssuerInfo(meta, issuer.name(), issuer.spec());
                     case StreamInfo stream -> new StreamInfo(meta, stream.name(), stream.spec());
                     case PipelineInfo pipeline ->
                             new PipelineInfo(
@@ -185,6 +224,8 @@ final class ObjectApplier {
                     editor.emit(new MetadataEvent.NamespaceDeleted(namespace));
             case StreamInfo stream -> partitions.remove(stream);
             case GroupInfo group -> partitions.remove(group);
+            case RoleInfo _ -> editor.rightsChanged();
+            case IssuerInfo issuer -> AccessEdits.endSessions(editor, issuer.id().value());
             case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));
         }
     }

@@ -13,7 +13,9 @@ import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
@@ -50,12 +52,14 @@ public final class Consequences {
                 removed.add(change.ref());
             }
         }
+        PartitionQuotas quotas = new PartitionQuotas(state, plan.changes());
         for (PlannedChange change : plan.changes()) {
             SchemaObject now = state.object(change.ref());
             if (now != null && removed.contains(change.ref())) {
                 removal(change, now);
             } else if (now != null && change.action() == ChangeAction.CHANGE) {
                 change(now, change.target());
+                accessChange(now, change.target(), quotas);
             }
         }
     }
@@ -69,9 +73,24 @@ public final class Consequences {
         return List.copyOf(problems);
     }
 
+    private void accessChange(SchemaObject now, @Nullable Target target, PartitionQuotas quotas) {
+        if (now instanceof IssuerInfo issuer
+                && issuer.spec().login()
+                && target instanceof Target.IssuerTarget wanted
+                && !issuer.spec().equals(wanted.spec())) {
+            warn(now, "its sessions end: people have to log in again");
+        } else if (now instanceof SchemaObject.NamespaceInfo namespace) {
+            String excess = quotas.excess(namespace.name());
+            if (excess != null) {
+                warn(now, excess + ": its streams stay, but no partition can be added");
+            }
+        }
+    }
+
     private void removal(PlannedChange change, SchemaObject now) {
         switch (now) {
-            case SchemaObject.NamespaceInfo _ -> {}
+            case SchemaObject.NamespaceInfo _, RoleInfo _ -> {}
+            case IssuerInfo _ -> warn(now, "its sessions end, and its signed tokens are refused");
             case StreamInfo stream -> streamRemoval(change, stream);
             case GroupInfo _ -> {
                 Backlog backlog = backlogs.apply(now);

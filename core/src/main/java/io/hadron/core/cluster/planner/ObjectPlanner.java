@@ -5,8 +5,10 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
+import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
+import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.placement.Drains;
@@ -24,13 +26,16 @@ import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,11 +61,18 @@ final class ObjectPlanner {
         SchemaObject now = state.object(wish.ref());
         Target target =
                 switch (wish) {
-                    case DesiredNamespace namespace ->
-                            new Target.NamespaceTarget(namespace.labels());
+                    case DesiredNamespace namespace -> namespaceTarget(namespace);
                     case DesiredStream stream -> streamTarget(stream, (StreamInfo) now);
                     case DesiredGroup group -> groupTarget(group);
                     case DesiredPipeline pipeline -> pipelineTarget(pipeline);
+                    case DesiredRole role -> {
+                        requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
+                        yield new Target.RoleTarget(role.labels(), role.spec());
+                    }
+                    case DesiredIssuer issuer -> {
+                        requireLevel(wish, "kind", "an issuer", FeatureLevel.ACCESS);
+                        yield new Target.IssuerTarget(issuer.labels(), issuer.spec());
+                    }
                 };
         return now == null ? create(wish, target) : change(wish, now, target);
     }
@@ -72,7 +84,10 @@ final class ObjectPlanner {
                     ProblemCode.UNKNOWN_OBJECT,
                     Place.NONE,
                     ref + " does not exist",
-                    "list the objects with: hadron get");
+                    "list the objects with: hadron get"
+                            + (ref.kind().isAccess()
+                                    ? " " + ref.kind().text().toLowerCase(Locale.ROOT) + "s"
+                                    : ""));
             return Optional.empty();
         }
         if (ref.equals(ObjectRef.namespace(NamespaceName.DEFAULT))) {
@@ -118,7 +133,7 @@ final class ObjectPlanner {
 
     private static boolean needsReplacing(SchemaObject now, Target target) {
         return switch (target) {
-            case Target.NamespaceTarget _ -> false;
+            case Target.NamespaceTarget _, Target.RoleTarget _, Target.IssuerTarget _ -> false;
             case Target.StreamTarget wanted ->
                     idKind(((StreamInfo) now).spec()) != idKind(wanted.spec());
             case Target.GroupTarget wanted ->
@@ -144,6 +159,13 @@ final class ObjectPlanner {
                     change.ref() + ": " + String.join("; ", change.losses()),
                     "to accept that: --allow-data-loss " + change.ref());
         }
+    }
+
+    private Target namespaceTarget(DesiredNamespace wish) {
+        if (wish.maxPartitions() != null) {
+            requireLevel(wish, "spec.quota.partitions", "a quota", FeatureLevel.ACCESS);
+        }
+        return new Target.NamespaceTarget(wish.labels(), wish.maxPartitions());
     }
 
     private Target streamTarget(DesiredStream wish, @Nullable StreamInfo existing) {
@@ -260,7 +282,7 @@ final class ObjectPlanner {
 
     private static List<String> lossOfDeletion(SchemaObject now) {
         return switch (now) {
-            case NamespaceInfo namespace -> List.of();
+            case NamespaceInfo _, RoleInfo _, IssuerInfo _ -> List.of();
             case StreamInfo stream -> List.of("all records of the stream are lost");
             case GroupInfo group ->
                     List.of("the group's progress on " + group.spec().stream() + " is lost");

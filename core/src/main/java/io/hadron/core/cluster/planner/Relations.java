@@ -54,17 +54,19 @@ final class Relations {
         for (PlannedChange change : planned.values()) {
             if (change.action() == ChangeAction.DELETE) {
                 checkDeleted(change.ref());
-            } else {
+            } else if (change.ref().kind().inNamespace()) {
                 checkKept(change);
             }
         }
         new PipelineRelations(state, planned, this::exists, problems).check();
+        new AccessRelations(state, planned, this::exists, problems).check();
+        problems.addAll(new PartitionQuotas(state, planned.values()).problems());
         checkTotals();
     }
 
     private void checkKept(PlannedChange change) {
         NamespaceName namespace = change.ref().namespaceName();
-        if (change.ref().kind() != Kind.NAMESPACE && !exists(ObjectRef.namespace(namespace))) {
+        if (!exists(ObjectRef.namespace(namespace))) {
             problem(
                     ProblemCode.UNKNOWN_NAMESPACE,
                     change.place(),
@@ -140,7 +142,7 @@ final class Relations {
         switch (ref.kind()) {
             case NAMESPACE -> checkNamespaceEmpty(ref);
             case STREAM -> checkStreamUnused(ref);
-            case GROUP, PIPELINE, USER, TOKEN -> {}
+            case GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER -> {}
         }
     }
 
@@ -206,7 +208,7 @@ final class Relations {
         long namespaces = state.namespaces().size();
         SortedMap<QualifiedName, Integer> newGroups = new TreeMap<>();
         for (PlannedChange change : planned.values()) {
-            partitions += addedPartitions(change);
+            partitions += PartitionQuotas.added(state, change);
             namespaces += added(change, Kind.NAMESPACE);
             if (change.target() instanceof Target.GroupTarget(var labels, GroupSpec spec)
                     && change.action() != ChangeAction.CHANGE
@@ -225,17 +227,7 @@ final class Relations {
         checkLimit("consumer groups on " + name, now + (long) added, MAX_GROUPS_PER_STREAM);
     }
 
-    private long addedPartitions(PlannedChange change) {
-        if (change.ref().kind() != Kind.STREAM) {
-            return 0;
-        }
-        StreamInfo now = state.stream(change.ref().qualified());
-        long before = now == null ? 0 : now.spec().partitions();
-        long after = change.target() instanceof Target.StreamTarget t ? t.spec().partitions() : 0;
-        return after - before;
-    }
-
-    private static int added(PlannedChange change, Kind kind) {
+    static int added(PlannedChange change, Kind kind) {
         if (change.ref().kind() != kind) {
             return 0;
         }

@@ -1,12 +1,16 @@
 package io.hadron.core.cluster.planner;
 
+import io.hadron.core.machine.Digest;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
@@ -26,10 +30,12 @@ final class SpecFields {
 
     static Map<String, String> of(Target target) {
         return switch (target) {
-            case Target.NamespaceTarget(Labels labels) -> labels(labels);
+            case Target.NamespaceTarget namespace -> namespace(namespace);
             case Target.StreamTarget(Labels labels, StreamSpec spec) -> stream(labels, spec);
             case Target.GroupTarget(Labels labels, GroupSpec spec) -> group(labels, spec);
             case Target.PipelineTarget(Labels labels, PipelineSpec spec) -> pipeline(labels, spec);
+            case Target.RoleTarget(Labels labels, RoleSpec spec) -> role(labels, spec);
+            case Target.IssuerTarget(Labels labels, IssuerSpec spec) -> issuer(labels, spec);
         };
     }
 
@@ -40,11 +46,14 @@ final class SpecFields {
     static Target target(SchemaObject object) {
         Labels labels = object.meta().labels();
         return switch (object) {
-            case SchemaObject.NamespaceInfo namespace -> new Target.NamespaceTarget(labels);
+            case SchemaObject.NamespaceInfo namespace ->
+                    new Target.NamespaceTarget(labels, namespace.maxPartitions());
             case SchemaObject.StreamInfo stream -> new Target.StreamTarget(labels, stream.spec());
             case SchemaObject.GroupInfo group -> new Target.GroupTarget(labels, group.spec());
             case SchemaObject.PipelineInfo pipeline ->
                     new Target.PipelineTarget(labels, pipeline.spec());
+            case SchemaObject.RoleInfo role -> new Target.RoleTarget(labels, role.spec());
+            case SchemaObject.IssuerInfo issuer -> new Target.IssuerTarget(labels, issuer.spec());
         };
     }
 
@@ -131,6 +140,60 @@ final class SpecFields {
             fields.put(path + ".retry.backoff.from", DurationText.format(stage.backoff().from()));
             fields.put(path + ".retry.backoff.to", DurationText.format(stage.backoff().to()));
         }
+        return fields;
+    }
+
+    private static Map<String, String> namespace(Target.NamespaceTarget namespace) {
+        Map<String, String> fields = labels(namespace.labels());
+        putIfSet(fields, "spec.quota.partitions", namespace.maxPartitions());
+        return fields;
+    }
+
+    private static Map<String, String> role(Labels labels, RoleSpec spec) {
+        Map<String, String> fields = labels(labels);
+        for (int i = 0; i < spec.allow().size(); i++) {
+            String path = "spec.allow[" + i + "].";
+            RoleSpec.Rule rule = spec.allow().get(i);
+            fields.put(path + "namespace", rule.namespace());
+            rule.patterns()
+                    .forEach((verb, patterns) -> fields.put(path + verb.text(), joined(patterns)));
+        }
+        fields.put("spec.cluster", spec.cluster().text());
+        RoleSpec.Quota quota = spec.quota();
+        putIfSet(
+                fields,
+                "spec.quota.publish",
+                quota.publish() == 0 ? null : new DataSize(quota.publish()));
+        putIfSet(
+                fields,
+                "spec.quota.consume",
+                quota.consume() == 0 ? null : new DataSize(quota.consume()));
+        putIfSet(
+                fields,
+                "spec.quota.connections",
+                quota.connections() == 0 ? null : quota.connections());
+        return fields;
+    }
+
+    private static Map<String, String> issuer(Labels labels, IssuerSpec spec) {
+        Map<String, String> fields = labels(labels);
+        fields.put("spec.issuer", spec.issuer());
+        fields.put("spec.audience", spec.audience());
+        for (int i = 0; i < spec.roles().size(); i++) {
+            String path = "spec.roles[" + i + "].";
+            IssuerSpec.RoleMapping mapping = spec.roles().get(i);
+            fields.put(path + "claim", mapping.claim());
+            fields.put(path + "value", mapping.value());
+            fields.put(path + "role", mapping.role());
+        }
+        fields.put("spec.keys", spec.keys());
+        if (!spec.authorities().isEmpty()) {
+            fields.put(
+                    "spec.authorities",
+                    "certificates with checksum "
+                            + Long.toHexString(Digest.of(spec.authorities())));
+        }
+        fields.put("spec.login", Boolean.toString(spec.login()));
         return fields;
     }
 

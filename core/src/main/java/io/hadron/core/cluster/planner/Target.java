@@ -1,19 +1,26 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.StreamSpec;
+import org.jspecify.annotations.Nullable;
 
 /** The complete spec of an object, with all defaults. */
 public sealed interface Target {
     Labels labels();
 
-    record NamespaceTarget(Labels labels) implements Target {}
+    record NamespaceTarget(Labels labels, @Nullable Integer maxPartitions) implements Target {}
 
     record StreamTarget(Labels labels, StreamSpec spec) implements Target {}
 
     record GroupTarget(Labels labels, GroupSpec spec) implements Target {}
 
     record PipelineTarget(Labels labels, PipelineSpec spec) implements Target {}
+
+    record RoleTarget(Labels labels, RoleSpec spec) implements Target {}
+
+    record IssuerTarget(Labels labels, IssuerSpec spec) implements Target {}
 }

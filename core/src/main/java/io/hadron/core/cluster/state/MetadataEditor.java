@@ -3,6 +3,7 @@ package io.hadron.core.cluster.state;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.quorum.GroupPair;
+import io.hadron.core.cluster.state.AccessEntry.AccessVersionEntry;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -91,6 +92,19 @@ public final class MetadataEditor {
         return new ControlGroupId(nextId());
     }
 
+    /** The tables on access. They change with each edit. */
+    public AccessState access() {
+        return tables.access;
+    }
+
+    /** Gives the access a new version, so that nodes check their callers again. */
+    public void rightsChanged() {
+        if (tables.access.version() != version) {
+            put(new AccessVersionEntry(version));
+            emit(new MetadataEvent.AccessChanged(version));
+        }
+    }
+
     public Counters counters() {
         return tables.counters;
     }
@@ -101,6 +115,8 @@ public final class MetadataEditor {
             case STREAM -> tables.streamNames.get(ref.qualified());
             case GROUP -> tables.groupNames.get(ref.qualified());
             case PIPELINE -> tables.pipelineNames.get(ref.qualified());
+            case ROLE -> tables.access.role(ref.name());
+            case ISSUER -> tables.access.issuer(ref.name());
             case USER, TOKEN -> null;
         };
     }

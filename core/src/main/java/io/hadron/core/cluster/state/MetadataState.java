@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.state;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.machine.Digest;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
@@ -108,6 +109,7 @@ public final class MetadataState implements MetadataView {
         tables.requests.values().forEach(done -> all.add(new StateEntry.RequestEntry(done)));
         tables.branches.values().forEach(branch -> all.add(new StateEntry.BranchEntry(branch)));
         tables.audit.values().forEach(done -> all.add(new StateEntry.AuditEntry(done)));
+        tables.access.addEntriesTo(all);
         return all;
     }
 
@@ -215,12 +217,24 @@ public final class MetadataState implements MetadataView {
     }
 
     @Override
+    public AccessState access() {
+        return tables.access;
+    }
+
+    @Override
+    public Iterable<CompletedRequest> changesAfter(long seen) {
+        return tables.requests.valuesFrom(seen + 1);
+    }
+
+    @Override
     public @Nullable SchemaObject object(ObjectRef ref) {
         return switch (ref.kind()) {
             case NAMESPACE -> namespace(ref.namespaceName());
             case STREAM -> stream(ref.qualified());
             case GROUP -> group(ref.qualified());
             case PIPELINE -> pipeline(ref.qualified());
+            case ROLE -> tables.access.role(ref.name());
+            case ISSUER -> tables.access.issuer(ref.name());
             case USER, TOKEN -> null;
         };
     }

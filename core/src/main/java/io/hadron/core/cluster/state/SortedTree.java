@@ -50,6 +50,21 @@ final class SortedTree<K extends Comparable<K>, V> {
         return get(key) != null;
     }
 
+    /** The number of keys below this one. */
+    public int rank(K key) {
+        int below = 0;
+        Node<K, V> at = root;
+        while (at != null) {
+            if (key.compareTo(at.key) <= 0) {
+                at = at.left;
+            } else {
+                below += size(at.left) + 1;
+                at = at.right;
+            }
+        }
+        return below;
+    }
+
     /** This tree with the entry added or replaced. */
     public SortedTree<K, V> upsert(K key, V value) {
         return new SortedTree<>(upsert(root, key, value));

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.state;
 
+import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.Managed;
@@ -8,7 +9,17 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.Tombstone;
 
 /** One stored entry of the state. All entries together are the state. */
-public sealed interface StateEntry {
+public sealed interface StateEntry
+        permits AccessEntry,
+                StateEntry.CountersEntry,
+                StateEntry.LevelEntry,
+                StateEntry.NodeEntry,
+                StateEntry.ObjectEntry,
+                StateEntry.ControlGroupEntry,
+                StateEntry.TombstoneEntry,
+                StateEntry.RequestEntry,
+                StateEntry.BranchEntry,
+                StateEntry.AuditEntry {
     StateKey key();
 
     record CountersEntry(Counters counters) implements StateEntry {

@@ -23,7 +23,14 @@ public record StateKey(Table table, String key) implements Comparable<StateKey> 
         REQUESTS(6),
         BRANCHES(7),
         AUDIT(8),
-        FEATURE_LEVEL(9);
+        FEATURE_LEVEL(9),
+        USERS(10),
+        TOKENS(11),
+        SESSIONS(12),
+        REVOKED(13),
+        SECURITY_MODES(14),
+        SECURITY_LATCH(15),
+        ACCESS_VERSION(16);
 
         private final int number;
 

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.state;
 
+import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -13,8 +14,10 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.Comparator;
@@ -44,9 +47,14 @@ final class Tables {
     SortedTree<PartitionKey, ControlGroup> partitions = SortedTree.empty();
     SortedTree<String, CompletedRequest> requestIds = SortedTree.empty();
 
-    Tables() {}
+    final AccessState access;
+
+    Tables() {
+        access = new AccessState();
+    }
 
     Tables(Tables from) {
+        access = new AccessState(from.access);
         counters = from.counters;
         level = from.level;
         nodes = from.nodes;
@@ -69,6 +77,7 @@ final class Tables {
 
     void put(StateEntry entry) {
         switch (entry) {
+            case AccessEntry value -> access.put(value);
             case StateEntry.CountersEntry(Counters value) -> counters = value;
             case StateEntry.LevelEntry(int value) -> level = value;
             case StateEntry.NodeEntry(NodeInfo node) -> nodes = nodes.upsert(node.id(), node);
@@ -81,7 +90,9 @@ final class Tables {
                     tombstones = tombstones.upsert(dead.id(), dead);
             case StateEntry.RequestEntry(CompletedRequest done) -> {
                 requests = requests.upsert(done.version(), done);
-                requestIds = requestIds.upsert(done.requestId(), done);
+                if (!done.requestId().isEmpty()) {
+                    requestIds = requestIds.upsert(done.requestId(), done);
+                }
             }
             case StateEntry.BranchEntry(Managed branch) ->
                     branches = branches.upsert(branch.branch(), branch);
@@ -92,6 +103,7 @@ final class Tables {
 
     void remove(StateEntry entry) {
         switch (entry) {
+            case AccessEntry value -> access.remove(value);
             case StateEntry.CountersEntry counter ->
                     throw new IllegalArgumentException("counters cannot be removed: " + counter);
             case StateEntry.LevelEntry entered ->
@@ -132,6 +144,8 @@ final class Tables {
                 pipelines = pipelines.upsert(pipeline.id(), pipeline);
                 pipelineNames = pipelineNames.upsert(pipeline.name(), pipeline);
             }
+            case RoleInfo role -> access.put(role);
+            case IssuerInfo issuer -> access.put(issuer);
         }
     }
 
@@ -151,6 +165,8 @@ final class Tables {
                 pipelines = pipelines.remove(pipeline.id());
                 pipelineNames = pipelineNames.remove(pipeline.name());
             }
+            case RoleInfo role -> access.remove(role);
+            case IssuerInfo issuer -> access.remove(issuer);
         }
     }
 

@@ -6,10 +6,10 @@ import static io.hadron.core.cluster.machine.Wishes.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.Scene;
 import io.hadron.core.cluster.machine.Wishes;
-import io.hadron.core.cluster.state.CompletedRequest;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ProblemCode;
 import java.time.Duration;

@@ -34,13 +34,19 @@ final class DocumentNeeds {
             case DesiredObject.DesiredGroup group -> add(needs, group.name(), group.spec());
             case DesiredObject.DesiredPipeline pipeline ->
                     add(needs, pipeline.name(), pipeline.spec());
-            case DesiredObject.DesiredNamespace _, DesiredObject.DesiredStream _ -> {}
+            case DesiredObject.DesiredNamespace _,
+                    DesiredObject.DesiredStream _,
+                    DesiredObject.DesiredRole _,
+                    DesiredObject.DesiredIssuer _ -> {}
         }
         switch (present) {
             case null -> {}
             case SchemaObject.GroupInfo group -> add(needs, group.name(), group.spec());
             case SchemaObject.PipelineInfo pipeline -> add(needs, pipeline.name(), pipeline.spec());
-            case SchemaObject.NamespaceInfo _, SchemaObject.StreamInfo _ -> {}
+            case SchemaObject.NamespaceInfo _,
+                    SchemaObject.RoleInfo _,
+                    SchemaObject.IssuerInfo _,
+                    SchemaObject.StreamInfo _ -> {}
         }
         return new Needs.All(needs);
     }

@@ -75,9 +75,7 @@ public sealed interface Needs {
 
     /** The right to change or delete an object. */
     static Needs change(ObjectRef ref) {
-        return ref.kind() == Kind.NAMESPACE
-                ? cluster(Right.CLUSTER_ADMIN)
-                : object(Right.MANAGE, ref);
+        return !ref.kind().inNamespace() ? cluster(Right.CLUSTER_ADMIN) : object(Right.MANAGE, ref);
     }
 
     /** A right on {@code shop/orders}, or on {@code orders} in the default namespace. */

@@ -1,0 +1,58 @@
+package io.hadron.core.cluster.machine;
+
+import io.hadron.core.cluster.AccessCommand;
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
+import io.hadron.core.cluster.planner.Plan;
+import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.ProblemCode;
+import java.util.stream.Stream;
+
+/**
+ * Finds commands that must not enter the log below feature level 8. An older node would stop at
+ * them, or apply a namespace without its quota.
+ */
+public final class AccessLevel {
+    private AccessLevel() {}
+
+    public static boolean isTooNew(MetadataView view, MetadataCommand command) {
+        return view.featureLevel() < FeatureLevel.ACCESS
+                && (command instanceof AccessCommand
+                        || (command instanceof MetadataCommand.ApplyChangeSet apply
+                                && usesAccess(apply.changes())));
+    }
+
+    /** Returns the answer to a command that is too new. */
+    public static MetadataOutcome refusal(MetadataView view, MetadataCommand command) {
+        if (command instanceof MetadataCommand.ApplyChangeSet apply) {
+            Plan plan = Planner.plan(view, apply.changes());
+            if (!plan.isApplicable()) {
+                return new MetadataOutcome.Rejected(plan.problems());
+            }
+        }
+        return AccessEdits.rejected(
+                ProblemCode.NOT_AVAILABLE_YET,
+                "roles, users and tokens need feature level "
+                        + FeatureLevel.ACCESS
+                        + "; this cluster is at level "
+                        + view.featureLevel(),
+                "raise the level with: hadron cluster upgrade");
+    }
+
+    private static boolean usesAccess(ChangeSet changes) {
+        for (DesiredObject object : changes.objects()) {
+            if (object.ref().kind().isAccess()
+                    || (object instanceof DesiredNamespace namespace
+                            && namespace.maxPartitions() != null)) {
+                return true;
+            }
+        }
+        return Stream.concat(changes.deletes().stream(), changes.options().allowDataLoss().stream())
+                .anyMatch(ref -> ref.kind().isAccess());
+    }
+}

@@ -1,0 +1,100 @@
+package io.hadron.core.cluster.planner;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the partitions of each namespace against its quota. Only growth is refused, so a quota may
+ * be set below the present number.
+ */
+final class PartitionQuotas {
+    private final MetadataView state;
+    private final Collection<PlannedChange> changes;
+    private final SortedMap<NamespaceName, Integer> quotas = new TreeMap<>();
+    private final SortedMap<NamespaceName, Long> present = new TreeMap<>();
+    private final SortedMap<NamespaceName, Long> growth = new TreeMap<>();
+
+    PartitionQuotas(MetadataView state, Collection<PlannedChange> changes) {
+        this.state = state;
+        this.changes = changes;
+        state.namespaces()
+                .forEach(namespace -> setQuota(namespace.name(), namespace.maxPartitions()));
+        for (PlannedChange change : changes) {
+            if (change.target() instanceof Target.NamespaceTarget wanted) {
+                setQuota(change.ref().namespaceName(), wanted.maxPartitions());
+            } else if (change.ref().kind() == Kind.STREAM) {
+                growth.merge(change.ref().namespaceName(), added(state, change), Long::sum);
+            }
+        }
+        if (!quotas.isEmpty()) {
+            for (StreamInfo stream : state.streams()) {
+                present.merge(
+                        stream.name().namespace(), (long) stream.spec().partitions(), Long::sum);
+            }
+        }
+    }
+
+    /** Returns one problem for each namespace that grows beyond its quota. */
+    List<Problem> problems() {
+        SortedMap<NamespaceName, Problem> problems = new TreeMap<>();
+        for (PlannedChange change : changes) {
+            if (added(state, change) <= 0) {
+                continue;
+            }
+            NamespaceName namespace = change.ref().namespaceName();
+            String excess = excess(namespace);
+            if (excess != null && growth.getOrDefault(namespace, 0L) > 0) {
+                problems.putIfAbsent(
+                        namespace,
+                        new Problem(
+                                ProblemCode.LIMIT_EXCEEDED,
+                                change.origin().of("spec.partitions"),
+                                change.ref() + ": " + excess,
+                                "use fewer partitions, delete a stream, or have spec.quota.partitions of the namespace raised"));
+            }
+        }
+        return List.copyOf(problems.values());
+    }
+
+    /** Describes how a namespace exceeds its quota after the changes; null if it does not. */
+    @Nullable String excess(NamespaceName namespace) {
+        Integer quota = quotas.get(namespace);
+        long after = present.getOrDefault(namespace, 0L) + growth.getOrDefault(namespace, 0L);
+        return quota == null || after <= quota
+                ? null
+                : "the namespace "
+                        + namespace
+                        + " would have "
+                        + after
+                        + " partitions, and its quota is "
+                        + quota;
+    }
+
+    /** The partitions that a change adds; negative if it removes some. */
+    static long added(MetadataView state, PlannedChange change) {
+        if (change.ref().kind() != Kind.STREAM) {
+            return 0;
+        }
+        StreamInfo now = state.stream(change.ref().qualified());
+        long before = now == null ? 0 : now.spec().partitions();
+        long after = change.target() instanceof Target.StreamTarget t ? t.spec().partitions() : 0;
+        return after - before;
+    }
+
+    private void setQuota(NamespaceName namespace, @Nullable Integer quota) {
+        if (quota == null) {
+            quotas.remove(namespace);
+        } else {
+            quotas.put(namespace, quota);
+        }
+    }
+}
