@@ -1,5 +1,6 @@
 package io.hadron.client;
 
+import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,4 +46,13 @@ public interface Interceptor {
      * poll.
      */
     default void received(String stream, int messages) {}
+
+    /**
+     * Called on a thread of the client, several times a second, while a node slows a connection
+     * down.
+     *
+     * @param quota "publish" or "consume"
+     * @param time how long the connection was slowed down since the last call
+     */
+    default void throttled(String quota, Duration time) {}
 }

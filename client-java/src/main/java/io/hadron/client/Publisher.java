@@ -61,7 +61,8 @@ public interface Publisher extends AutoCloseable {
 
     /**
      * Sends all buffered records, waits for their results and frees the buffer. Records without a
-     * result after 30 seconds fail. Later calls fail with {@link HadronException.Closed}.
+     * result after 30 seconds fail, unless a quota delays them. Later calls fail with {@link
+     * HadronException.Closed}.
      *
      * <p>On a thread of the client, the call returns at once and closing continues in the
      * background.

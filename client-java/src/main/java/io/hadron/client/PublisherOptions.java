@@ -15,7 +15,8 @@ import java.time.Duration;
  * @param whenFull whether publishing waits or fails when the buffer is full
  * @param compression NONE, LZ4 or ZSTD
  * @param acks when a record counts as acknowledged
- * @param deliveryTimeout time limit for publishing a record, retries included
+ * @param deliveryTimeout time limit for publishing a record, retries included; it starts anew while
+ *     a quota delays the publisher
  * @param partitioner chooses the partition of events that do not name one
  */
 public record PublisherOptions(

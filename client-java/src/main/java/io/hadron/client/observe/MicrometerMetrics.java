@@ -8,6 +8,7 @@ import io.hadron.client.ReceiptCallback;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -88,5 +89,10 @@ public final class MicrometerMetrics implements Interceptor {
     @Override
     public void received(String stream, int messages) {
         registry.counter("hadron.client.received", "stream", stream).increment(messages);
+    }
+
+    @Override
+    public void throttled(String quota, Duration time) {
+        registry.timer("hadron.client.throttled", "quota", quota).record(time);
     }
 }

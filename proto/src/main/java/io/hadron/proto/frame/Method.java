@@ -175,4 +175,9 @@ public enum Method {
     public static @Nullable Method of(int number) {
         return number > 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
     }
+
+    /** Returns true if a publish quota delays these requests. Results of workers never wait. */
+    public boolean waitsForQuota() {
+        return this == PRODUCE || this == TX || this == TOPIC_PUBLISH || this == TOPIC_ASK;
+    }
 }

@@ -9,6 +9,7 @@ import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Connector;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.net.Slowdowns;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.frame.Method;
@@ -59,6 +60,11 @@ public final class Lane {
     /** Returns a lane whose connections present a password. The caller closes it. Any thread. */
     public Lane withPassword(String user, String password) {
         return new Lane(loop, connector.withPassword(user, password), options, System.nanoTime());
+    }
+
+    /** Any thread. */
+    public Slowdowns slowdowns() {
+        return connector.slowdowns();
     }
 
     /** Any thread. */

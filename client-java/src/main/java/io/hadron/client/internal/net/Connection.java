@@ -42,6 +42,7 @@ public final class Connection {
     private final Channel channel;
     private final Welcome welcome;
     private final String peer;
+    private final QuotaPace pace;
     private final LongObjectHashMap<Pending> pending = new LongObjectHashMap<>();
     private final LongObjectHashMap<ChannelHandler> channels = new LongObjectHashMap<>();
 
@@ -60,10 +61,16 @@ public final class Connection {
     private @Nullable HadronException trouble;
     private @Nullable HadronException closedWith;
 
-    Connection(Channel channel, Welcome welcome, String peer) {
+    Connection(Channel channel, Welcome welcome, String peer, Slowdowns slowdowns) {
         this.channel = channel;
         this.welcome = welcome;
         this.peer = peer;
+        this.pace = new QuotaPace(this, welcome.getPublishRate(), slowdowns);
+        closeActions.add(pace::send);
+    }
+
+    public QuotaPace pace() {
+        return pace;
     }
 
     public Welcome welcome() {
@@ -138,6 +145,15 @@ public final class Connection {
      * @param frame the whole frame; this method releases it
      */
     public void send(
+            long correlation, Method method, ByteBuf frame, Duration timeout, ReplyHandler reply) {
+        if (pace.appliesTo(method)) {
+            pace.add(correlation, method, frame, timeout, reply);
+        } else {
+            sendNow(correlation, method, frame, timeout, reply);
+        }
+    }
+
+    void sendNow(
             long correlation, Method method, ByteBuf frame, Duration timeout, ReplyHandler reply) {
         HadronException closed = closedWith;
         if (closed != null) {
@@ -247,6 +263,9 @@ public final class Connection {
                 Failure told = frame.header(Failure.parser());
                 trouble = told.getCode() == 0 ? null : Failures.of(told);
                 write(head(FrameKind.PONG, null, frame.head().correlation(), null));
+                if (told.hasQuota()) {
+                    pace.heard(told.getQuota());
+                }
             }
             case PONG -> {
                 // Receiving the frame is enough: it proves that the node is alive.
@@ -322,6 +341,7 @@ public final class Connection {
      * on that channel are ignored, since the owner opens another one.
      */
     void expire(long nowNanos) {
+        pace.tick(nowNanos);
         List<Pending> late = new ArrayList<>();
         Iterator<PrimitiveEntry<Pending>> all = pending.entries().iterator();
         while (all.hasNext()) {

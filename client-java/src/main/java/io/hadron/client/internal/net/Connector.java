@@ -31,6 +31,7 @@ public final class Connector {
     private final ClientOptions options;
     private final KnownCluster cluster;
     private final Credential credential;
+    private final Slowdowns slowdowns;
     private final @Nullable ClientTls tls;
 
     public Connector(Transport transport, ClientOptions options, Consumer<String> notices) {
@@ -38,6 +39,7 @@ public final class Connector {
         this.options = options;
         this.tls = options.tls() == null ? null : new ClientTls(options.tls());
         this.cluster = new KnownCluster();
+        this.slowdowns = new Slowdowns(options.interceptors(), notices);
         this.credential = Credential.of(options, notices);
     }
 
@@ -46,12 +48,17 @@ public final class Connector {
         this.options = other.options;
         this.tls = other.tls;
         this.cluster = other.cluster;
+        this.slowdowns = other.slowdowns;
         this.credential = credential;
     }
 
     /** Returns a connector to the same cluster that presents a password. */
     public Connector withPassword(String user, String password) {
         return new Connector(this, credential.withPassword(user, password));
+    }
+
+    public Slowdowns slowdowns() {
+        return slowdowns;
     }
 
     /** Stops calling the token source. */
@@ -95,8 +102,7 @@ public final class Connector {
                         address.toString(),
                         hello,
                         attempt().toMillis(),
-                        options.maxFrameBytes(),
-                        cluster,
+                        new FrameHandler.Client(options.maxFrameBytes(), cluster, slowdowns),
                         opened);
         ChannelFuture connecting =
                 new Bootstrap()

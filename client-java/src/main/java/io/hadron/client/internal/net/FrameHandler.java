@@ -31,8 +31,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
 
     private final String peer;
     private final Hello hello;
-    private final int maxFrameBytes;
-    private final KnownCluster cluster;
+    private final Client client;
     private final long handshakeMs;
     private final CompletableFuture<Connection> result;
     private final FrameReader reader;
@@ -40,18 +39,19 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     private @Nullable Connection connection;
     private final List<Future<?>> timers = new ArrayList<>();
 
+    /** The parts that all connections of a client share. */
+    record Client(int maxFrameBytes, KnownCluster cluster, Slowdowns slowdowns) {}
+
     FrameHandler(
             String peer,
             Hello hello,
             long handshakeMs,
-            int maxFrameBytes,
-            KnownCluster cluster,
+            Client client,
             CompletableFuture<Connection> result) {
         this.peer = peer;
         this.hello = hello;
         this.handshakeMs = handshakeMs;
-        this.maxFrameBytes = maxFrameBytes;
-        this.cluster = cluster;
+        this.client = client;
         this.result = result;
         this.reader = new FrameReader(Handshake.MAX_ANSWER_BYTES, this::frame);
     }
@@ -116,10 +116,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         if (ctx == null || result.isDone()) {
             return;
         }
-        cluster.check(welcome, peer);
-        Connection open = new Connection(ctx.channel(), welcome, peer);
+        client.cluster().check(welcome, peer);
+        Connection open = new Connection(ctx.channel(), welcome, peer, client.slowdowns());
         connection = open;
-        reader.limit(maxFrameBytes);
+        reader.limit(client.maxFrameBytes());
         int heartbeatMs =
                 welcome.getHeartbeatMs() == 0
                         ? DEFAULT_HEARTBEAT_MS

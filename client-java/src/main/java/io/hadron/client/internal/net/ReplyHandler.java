@@ -17,4 +17,14 @@ public interface ReplyHandler {
 
     /** Called when the node answered with an error, or when no answer came. */
     void failed(HadronException error);
+
+    /** Requests that wait for a quota keep their order within a line. Lines take turns. */
+    default Object line() {
+        return ReplyHandler.class;
+    }
+
+    /** Returns true if a request that has waited for a quota must no longer be sent. */
+    default boolean isAbandoned() {
+        return false;
+    }
 }

@@ -189,7 +189,9 @@ final class PartitionSender {
 
     /** Fails the records that have timed out. */
     void expire(long limitNanos) {
-        batches.end(limitNanos, this::timeOver, attempts.lastError());
+        if (attempts.lastSlowedNanos() - limitNanos <= 0) {
+            batches.end(limitNanos, this::timeOver, attempts.lastError());
+        }
     }
 
     /** Fails all records, since retrying is useless. */

@@ -33,6 +33,7 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
     private @Nullable HadronException lastError;
     private int outstanding;
     private long group;
+    private long slowedNanos;
     private boolean paused;
 
     ProduceAttempts(SendLoop owner, int partition, int partitions, PartitionBatches batches) {
@@ -40,6 +41,7 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
         this.partition = partition;
         this.partitions = partitions;
         this.batches = batches;
+        this.slowedNanos = System.nanoTime() - owner.options().deliveryTimeout().toNanos();
         this.backoff = owner.lane().backoff();
         this.leader = LeaderSeeker.early(owner.lane(), owner.stream(), partition, this);
     }
@@ -66,8 +68,21 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
         return lastError;
     }
 
+    private boolean isSlowed() {
+        Route to = route;
+        return lastError == null && to != null && to.connection().pace().delaysPublishes();
+    }
+
+    /** The delivery timeout counts from this time at the earliest: a quota must fail no record. */
+    long lastSlowedNanos() {
+        if (isSlowed()) {
+            slowedNanos = System.nanoTime();
+        }
+        return slowedNanos;
+    }
+
     @Nullable HadronException trouble() {
-        return lastError != null || batches.isIdle()
+        return lastError != null || batches.isIdle() || isSlowed()
                 ? lastError
                 : batches.inFlight().silence(owner.stream(), partition, route);
     }
@@ -119,7 +134,12 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
 
     private void endSilence(Route from) {
         if (batches.isRewinding() && outstanding > 0 && from.connection().isOpen()) {
-            from.connection().close(LeaderSeeker.silent(from));
+            if (from.connection().pace().delaysPublishes()) {
+                slowedNanos = System.nanoTime();
+                owner.lane().later(LeaderSeeker.GRACE_MS, () -> endSilence(from));
+            } else {
+                from.connection().close(LeaderSeeker.silent(from));
+            }
         }
     }
 
@@ -152,7 +172,7 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
             batches.beginRewind();
             return;
         }
-        long leftMs = owner.leftMs(batch);
+        long leftMs = owner.leftMs(batch, lastSlowedNanos());
         long waitMs = Math.max(1, Math.min(leftMs, LONGEST_SERVER_WAIT_MS));
         ProduceRequest request =
                 owner.request(to, waitMs, batch.dependsOnCount() ? partitions : -1);
@@ -175,6 +195,11 @@ final class ProduceAttempts implements LeaderSeeker.Seeking {
         private Reply(Batch batch, Route by) {
             this.batch = batch;
             this.by = by;
+        }
+
+        @Override
+        public Object line() {
+            return owner;
         }
 
         @Override

@@ -122,8 +122,9 @@ final class SendLoop {
     }
 
     /** Returns the milliseconds left to send a batch. */
-    long leftMs(Batch batch) {
-        Duration age = Duration.ofNanos(System.nanoTime() - batch.openedNanos());
+    long leftMs(Batch batch, long slowedNanos) {
+        long now = System.nanoTime();
+        Duration age = Duration.ofNanos(Math.min(now - batch.openedNanos(), now - slowedNanos));
         return options.deliveryTimeout().minus(age).toMillis();
     }
 

@@ -16,10 +16,10 @@ import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.publish.PartitionQueue.Choice;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.RecordHeader;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 
 /** The implementation of {@link Publisher} for the application's threads. */
 public final class StreamPublisher implements Publisher {
@@ -229,7 +229,8 @@ public final class StreamPublisher implements Publisher {
         }
         try {
             long deadline = System.nanoTime() + options.deliveryTimeout().toNanos();
-            if (!memory.awaitRoom(bytes, deadline)) {
+            if (!memory.awaitRoom(bytes, deadline)
+                    && !loop.lane().slowdowns().delayedPublishes(options.deliveryTimeout())) {
                 String full =
                         "the buffer had no room for "
                                 + options.deliveryTimeout().toMillis()
@@ -270,9 +271,12 @@ public final class StreamPublisher implements Publisher {
     public void close() {
         if (!closed) {
             closed = true;
-            CompletableFuture.runAsync(layout::close, loop.lane().loop())
-                    .thenCompose(unused -> loop.flush())
-                    .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
+            CompletableFuture<Void> flushed =
+                    CompletableFuture.runAsync(layout::close, loop.lane().loop())
+                            .thenCompose(unused -> loop.flush());
+            loop.lane()
+                    .slowdowns()
+                    .orTimeout(flushed, Duration.ofSeconds(CLOSE_SECONDS))
                     .whenComplete((done, late) -> {
                         if (late != null) {
                             abandon();

@@ -115,6 +115,11 @@ final class TopicQuestion {
                 left().plusSeconds(2),
                 new ReplyHandler() {
                     @Override
+                    public boolean isAbandoned() {
+                        return reply.isDone();
+                    }
+
+                    @Override
                     public void replied(Frame frame) throws FrameException {
                         BatchReader reader =
                                 SingleRecords.open(

@@ -159,16 +159,15 @@ final class TopicSender {
     }
 
     private void await(BooleanSupplier done, String otherwise) {
-        long left = lane.options().requestTimeout().toNanos();
+        Duration timeout = lane.options().requestTimeout();
+        long left = timeout.toNanos();
         try {
             while (!done.getAsBoolean()) {
-                if (left <= 0) {
+                if (left <= 0 && lane.slowdowns().delayedPublishes(timeout)) {
+                    left = timeout.toNanos();
+                } else if (left <= 0) {
                     throw Failures.of(
-                            ErrorCode.TIMEOUT,
-                            otherwise
-                                    + " after "
-                                    + lane.options().requestTimeout().toSeconds()
-                                    + " s");
+                            ErrorCode.TIMEOUT, otherwise + " after " + timeout.toSeconds() + " s");
                 }
                 left = progress.awaitNanos(left);
             }

@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -149,10 +148,9 @@ public final class Transactions {
 
     /** Waits for the commits under way, at most for the request timeout. */
     public void awaitCommits() {
-        onLoop(lane, this::commits)
+        lane.slowdowns()
+                .orTimeout(onLoop(lane, this::commits), lane.options().requestTimeout())
                 .exceptionally(reportedToItsCaller -> null)
-                .completeOnTimeout(
-                        null, lane.options().requestTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 

@@ -29,7 +29,11 @@ class LateChannelTest {
 
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Connection connection =
-            new Connection(channel, Welcome.getDefaultInstance(), "n1");
+            new Connection(
+                    channel,
+                    Welcome.getDefaultInstance(),
+                    "n1",
+                    new Slowdowns(List.of(), text -> {}));
     private final List<String> heard = new ArrayList<>();
 
     private final ReplyHandler reply =
