@@ -129,6 +129,7 @@ final class Walls {
                                             "io.hadron.server.admin..",
                                             "io.hadron.server.tls..",
                                             "io.hadron.client.internal..")),
+                            Map.entry("com.nimbusds..", List.of("io.hadron.server.oidc")),
                             Map.entry("org.snakeyaml..", List.of("io.hadron.ddl..")),
                             Map.entry("com.github.luben..", List.of("io.hadron.proto..")),
                             Map.entry("net.jpountz..", List.of("io.hadron.proto..")),
@@ -287,6 +288,9 @@ final class Walls {
                 .resideInAnyPackage("io.hadron.server..", "io.hadron.control..")
                 .and()
                 .doNotHaveFullyQualifiedName("io.hadron.server.network.NodePorts")
+                // It dials issuers, not nodes, and trusts only what their documents say.
+                .and()
+                .doNotHaveFullyQualifiedName("io.hadron.server.oidc.KeyDownload")
                 .should(new SocketCondition())
                 .because("a rule for connections, such as encryption, must reach every port");
     }
