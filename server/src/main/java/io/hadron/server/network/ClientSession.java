@@ -9,6 +9,7 @@ import io.hadron.proto.frame.FrameLayout;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.session.Session;
+import io.hadron.server.tls.Protection;
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -38,6 +39,7 @@ final class ClientSession implements Session {
 
     private volatile boolean closed;
     private volatile String clientName = "";
+    private volatile boolean knowsForbidden;
 
     /**
      * Makes the session of a channel.
@@ -65,6 +67,15 @@ final class ClientSession implements Session {
 
     void clientName(String escaped) {
         clientName = escaped;
+    }
+
+    void knowsForbidden(boolean knows) {
+        knowsForbidden = knows;
+    }
+
+    @Override
+    public Protection protection() {
+        return Protection.of(channel);
     }
 
     @Override
@@ -97,14 +108,13 @@ final class ClientSession implements Session {
 
     /** As {@link #fail}, also for methods that this version does not know. */
     void refuse(@Nullable Method method, long correlation, Failure failure) {
+        Failure known =
+                failure.getCode() == ErrorCode.FORBIDDEN.number() && !knowsForbidden
+                        ? failure.toBuilder().setCode(ErrorCode.UNAUTHORIZED.number()).build()
+                        : failure;
         send(
                 new OutboundFrame(
-                        FrameKind.ERROR,
-                        method,
-                        correlation,
-                        failure,
-                        List.of(),
-                        failure.getCode()));
+                        FrameKind.ERROR, method, correlation, known, List.of(), failure.getCode()));
     }
 
     @Override
@@ -201,7 +211,7 @@ final class ClientSession implements Session {
         }
     }
 
-    private void onLoop(Runnable action) {
+    void onLoop(Runnable action) {
         try {
             channel.eventLoop().execute(action);
         } catch (RejectedExecutionException e) {

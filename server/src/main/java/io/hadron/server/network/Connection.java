@@ -46,6 +46,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private volatile boolean paused;
     private boolean gone;
 
+    /** True while the input waits for the answer to HELLO. */
+    private boolean held;
+
     Connection(DuplexChannel channel, NetworkContext context) {
         this.channel = channel;
         this.context = context;
@@ -102,7 +105,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context.events().received(chunk.readableBytes());
         liveness.heard();
         waiting.add(chunk);
-        if (!paused) {
+        if (!paused && !held) {
             consume();
         }
     }
@@ -124,8 +127,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
             if (firstFilled < first.length && !isOurs(chunk)) {
                 return true;
             }
-            if (reader.read(chunk) == FrameReader.Progress.NEED_MEMORY) {
+            FrameReader.Progress progress = reader.read(chunk);
+            if (progress == FrameReader.Progress.NEED_MEMORY) {
                 pause();
+                return false;
+            }
+            if (progress == FrameReader.Progress.HELD && session.isOpen()) {
+                held = true;
+                liveness.pause();
+                channel.config().setAutoRead(false);
                 return false;
             }
         } catch (FrameException e) {
@@ -182,8 +192,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (gone || !session.isOpen()) {
             reader.release();
         }
+        readOn();
+    }
+
+    private void readOn() {
         consume();
-        if (!paused) {
+        if (!paused && !held) {
             channel.config().setAutoRead(true);
         }
     }
@@ -237,6 +251,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void handshakeDone() {
         reader.limit(context.limits().frameBytes());
         liveness.handshakeDone();
+        if (held) {
+            held = false;
+            liveness.resume();
+            readOn();
+        }
     }
 
     private void ping() {
@@ -272,7 +291,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
                 .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
                 .addListener(sent -> channel.shutdownOutput());
-        if (!paused) {
+        if (!paused && !held) {
             channel.config().setAutoRead(true);
         }
         channel.eventLoop().schedule(() -> channel.close(), LINGER_MS, TimeUnit.MILLISECONDS);

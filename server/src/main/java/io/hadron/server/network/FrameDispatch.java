@@ -6,7 +6,6 @@ import io.hadron.proto.frame.FrameCodec;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.FrameHead;
 import io.hadron.proto.frame.FrameKind;
-import io.hadron.proto.frame.FrameLayout;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
@@ -14,7 +13,6 @@ import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.TxBatch;
 import io.hadron.proto.wire.TxRequest;
-import io.hadron.proto.wire.Welcome;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,7 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FrameDispatch implements FrameSink {
     private static final Logger LOG = LoggerFactory.getLogger(FrameDispatch.class);
-    private static final int MAX_NAME = 100;
     private static final int SMALL_FRAME_BYTES = 1024;
 
     private final NetworkContext context;
@@ -37,8 +34,7 @@ final class FrameDispatch implements FrameSink {
     private final InboundBudget.Account account;
     private final OpenRequests requests;
     private final OpenRequests channels;
-    private Runnable handshakeDone = () -> {};
-    private boolean greeted;
+    private final Handshake handshake;
 
     FrameDispatch(
             NetworkContext context,
@@ -51,10 +47,16 @@ final class FrameDispatch implements FrameSink {
         this.account = account;
         this.requests = requests;
         this.channels = channels;
+        this.handshake = new Handshake(context, session);
     }
 
     void onHandshake(Runnable action) {
-        handshakeDone = action;
+        handshake.onDecided(action);
+    }
+
+    @Override
+    public boolean takesFrames() {
+        return !handshake.isPending() && session.isOpen();
     }
 
     /** Sends a PING, with the reason if this node cannot work now. */
@@ -74,7 +76,7 @@ final class FrameDispatch implements FrameSink {
 
     /** The connection is gone. */
     void closed() {
-        if (greeted) {
+        if (handshake.hasBegun()) {
             guarded(() -> context.handler().closed(session));
         }
     }
@@ -83,6 +85,7 @@ final class FrameDispatch implements FrameSink {
     public boolean accept(FrameHead head, ByteBuffer headBytes, long frameBytes, int payloadBytes)
             throws FrameException {
         boolean hello = head.kind() == FrameKind.HELLO;
+        boolean greeted = handshake.hasBegun();
         if (hello == greeted) {
             throw new FrameException(
                     greeted
@@ -179,7 +182,7 @@ final class FrameDispatch implements FrameSink {
         }
         account.release(reserved);
         switch (head.kind()) {
-            case HELLO -> hello(FrameCodec.header(headBytes, 0, head, Hello.parser()));
+            case HELLO -> handshake.hello(FrameCodec.header(headBytes, 0, head, Hello.parser()));
             case CREDIT -> {
                 Credit credit = FrameCodec.header(headBytes, 0, head, Credit.parser());
                 if (channels.contains(head.correlation())) {
@@ -228,49 +231,6 @@ final class FrameDispatch implements FrameSink {
                             "the request failed unexpectedly; see the node's log"));
             request.release();
         }
-    }
-
-    private void hello(Hello hello) throws FrameException {
-        if (hello.getClientName().length() > MAX_NAME
-                || hello.getClientVersion().length() > MAX_NAME) {
-            throw new FrameException(
-                    "HELLO: client_name and client_version have at most "
-                            + MAX_NAME
-                            + " characters");
-        }
-        session.clientName(Text.escape(hello.getClientName(), MAX_NAME));
-        int version = FrameLayout.VERSION;
-        if (Integer.compareUnsigned(hello.getMinVersion(), version) > 0
-                || Integer.compareUnsigned(hello.getMaxVersion(), version) < 0) {
-            String message =
-                    "this node speaks protocol version "
-                            + version
-                            + ", the client "
-                            + Integer.toUnsignedString(hello.getMinVersion())
-                            + " to "
-                            + Integer.toUnsignedString(hello.getMaxVersion());
-            LOG.warn("{} ({}): {}", session.remoteAddress(), session.clientName(), message);
-            session.abort(Failures.of(ErrorCode.UNSUPPORTED_VERSION, message));
-            return;
-        }
-        greeted = true;
-        handshakeDone.run();
-        session.send(OutboundFrame.plain(FrameKind.WELCOME, 0, welcome()));
-        guarded(() -> context.handler().opened(session));
-    }
-
-    private Welcome welcome() {
-        NodeGreeting greeting = context.greeting();
-        return Welcome.newBuilder()
-                .setVersion(FrameLayout.VERSION)
-                .setClusterId(greeting.clusterId())
-                .setNodeId(greeting.nodeId())
-                .setSession(session.id())
-                .setMaxFrameBytes(context.limits().frameBytes())
-                .setMaxBatchBytes(context.limits().batchBytes())
-                .setHeartbeatMs((int) context.network().heartbeat().toMillis())
-                .setServerVersion(greeting.version())
-                .build();
     }
 
     private void closeChannel(long channel) {

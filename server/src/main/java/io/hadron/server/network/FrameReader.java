@@ -23,7 +23,9 @@ final class FrameReader {
          * The next frame needs a reservation of {@link #wanted} bytes. The input may have bytes
          * left.
          */
-        NEED_MEMORY
+        NEED_MEMORY,
+        /** The sink takes no frame now. The input may have bytes left. */
+        HELD
     }
 
     private enum Stage {
@@ -93,6 +95,9 @@ final class FrameReader {
     /** Reads until the input is used up, or memory must be reserved. */
     Progress read(ByteBuf in) throws FrameException {
         while (true) {
+            if (stage == Stage.PREFIX && !sink.takesFrames()) {
+                return Progress.HELD;
+            }
             boolean advanced =
                     switch (stage) {
                         case PREFIX -> readPrefix(in);

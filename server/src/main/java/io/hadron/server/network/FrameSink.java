@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the frames of a {@link FrameReader}, on the same event loop. */
 interface FrameSink {
+    /** Returns false if the next frame must stay unread. */
+    default boolean takesFrames() {
+        return true;
+    }
+
     /**
      * Judges a frame by its head, before memory is allocated for the payload.
      *

@@ -5,10 +5,13 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Hello;
 import io.hadron.server.admin.Readiness;
+import io.hadron.server.session.HelloAnswer;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
 import io.hadron.server.session.Session;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +52,14 @@ final class GatedHandler implements RequestHandler {
     }
 
     @Override
-    public void opened(Session session) {
-        handler.opened(session);
+    public CompletableFuture<HelloAnswer> admit(Session session, Hello hello) {
+        // A refusal is final for a client, and a starting node may still register the admin token.
+        boolean starting = !open && !hello.getToken().isEmpty();
+        return handler.admit(session, hello)
+                .thenApply(answer ->
+                        starting && answer instanceof HelloAnswer.Refused
+                                ? new HelloAnswer.Refused(notReady())
+                                : answer);
     }
 
     @Override

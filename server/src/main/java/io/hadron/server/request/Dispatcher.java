@@ -8,9 +8,11 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Closed;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Hello;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Operation;
+import io.hadron.server.session.HelloAnswer;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
 import io.hadron.server.session.Session;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +60,11 @@ public final class Dispatcher implements RequestHandler {
     }
 
     @Override
-    public void opened(Session session) {
+    public CompletableFuture<HelloAnswer> admit(Session session, Hello hello) {
         Caller caller = new Caller(session.id(), session.clientName(), session.remoteAddress());
         connections.put(session.id(), api.connect(caller));
+        return CompletableFuture.completedFuture(
+                new HelloAnswer.Accepted(caller.identity().id(), 0));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.hadron.server.session;
 
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Hello;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,8 +11,11 @@ import org.jspecify.annotations.Nullable;
  * arrive in order.
  */
 public interface RequestHandler {
-    /** A new session has finished its handshake. */
-    void opened(Session session);
+    /**
+     * Judges the credentials of a new session. Its other frames wait for the result, which may
+     * complete on any thread, even after {@link #closed}.
+     */
+    CompletableFuture<HelloAnswer> admit(Session session, Hello hello);
 
     /**
      * Judges a batch above the usual limit before memory is allocated, since some streams allow

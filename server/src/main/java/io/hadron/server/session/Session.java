@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
+import io.hadron.server.tls.Protection;
 import java.util.List;
 
 /**
@@ -19,6 +20,10 @@ public interface Session {
 
     /** Remote address, for logs and `group describe`. */
     String remoteAddress();
+
+    default Protection protection() {
+        return Protection.PLAIN;
+    }
 
     boolean isOpen();
 

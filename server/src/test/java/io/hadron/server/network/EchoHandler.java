@@ -7,11 +7,14 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Closed;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ProduceResponse;
+import io.hadron.server.session.HelloAnswer;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
 import io.hadron.server.session.Session;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * unanswered in {@link #held}.
  */
 final class EchoHandler implements RequestHandler {
+    volatile CompletableFuture<HelloAnswer> answer =
+            CompletableFuture.completedFuture(new HelloAnswer.Accepted("anonymous", 0));
+
     /** Takes batches of any size. */
     static final long LARGE_GROUP = 99;
 
@@ -39,9 +45,10 @@ final class EchoHandler implements RequestHandler {
     }
 
     @Override
-    public void opened(Session session) {
+    public CompletableFuture<HelloAnswer> admit(Session session, Hello hello) {
         opened.incrementAndGet();
         sessions.add(session);
+        return answer;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.DescribeRequest;
+import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ObjectRef;
 import io.hadron.server.api.AdminOperations;
 import io.hadron.server.api.Api;
@@ -53,7 +54,7 @@ class DispatcherTest {
             asked.add(caller);
             return false;
         });
-        dispatcher.opened(session);
+        dispatcher.admit(session, Hello.getDefaultInstance()).join();
         BareRequest request = new BareRequest(session, method, new CompletableFuture<>());
 
         dispatcher.handle(request);
@@ -69,7 +70,7 @@ class DispatcherTest {
     @Test
     void aLargeBatchIsCheckedBeforeItTakesMemory() {
         long orders = Shop.partition("orders", 0);
-        dispatcher.opened(session);
+        dispatcher.admit(session, Hello.getDefaultInstance()).join();
         assertThat(dispatcher.judgeLarge(session, orders, 1_000)).isNull();
 
         api.enforce((_, right, _) -> right != Right.PUBLISH);

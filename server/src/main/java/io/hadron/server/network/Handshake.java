@@ -1,0 +1,120 @@
+package io.hadron.server.network;
+
+import io.hadron.control.session.Failures;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.frame.FrameKind;
+import io.hadron.proto.frame.FrameLayout;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Hello;
+import io.hadron.proto.wire.Welcome;
+import io.hadron.server.session.HelloAnswer;
+import io.hadron.server.session.OutOfMemory;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers the HELLO of one connection, once the request handler has judged its credentials. One
+ * event loop.
+ */
+final class Handshake {
+    private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
+    private static final int MAX_NAME = 100;
+
+    private final NetworkContext context;
+    private final ClientSession session;
+    private Runnable decided = () -> {};
+    private boolean begun;
+    private boolean pending;
+
+    Handshake(NetworkContext context, ClientSession session) {
+        this.context = context;
+        this.session = session;
+    }
+
+    /** Sets the action that follows the answer, whether WELCOME or a refusal. */
+    void onDecided(Runnable action) {
+        decided = action;
+    }
+
+    /** Returns true once the request handler has seen the HELLO. */
+    boolean hasBegun() {
+        return begun;
+    }
+
+    boolean isPending() {
+        return pending;
+    }
+
+    void hello(Hello hello) throws FrameException {
+        if (hello.getClientName().length() > MAX_NAME
+                || hello.getClientVersion().length() > MAX_NAME) {
+            throw new FrameException(
+                    "HELLO: client_name and client_version have at most "
+                            + MAX_NAME
+                            + " characters");
+        }
+        session.clientName(Text.escape(hello.getClientName(), MAX_NAME));
+        int version = FrameLayout.VERSION;
+        if (Integer.compareUnsigned(hello.getMinVersion(), version) > 0
+                || Integer.compareUnsigned(hello.getMaxVersion(), version) < 0) {
+            String message =
+                    "this node speaks protocol version "
+                            + version
+                            + ", the client "
+                            + Integer.toUnsignedString(hello.getMinVersion())
+                            + " to "
+                            + Integer.toUnsignedString(hello.getMaxVersion());
+            LOG.warn("{} ({}): {}", session.remoteAddress(), session.clientName(), message);
+            session.abort(Failures.of(ErrorCode.UNSUPPORTED_VERSION, message));
+            return;
+        }
+
+        session.knowsForbidden(hello.getKnowsForbidden());
+        begun = true;
+        pending = true;
+        CompletableFuture<HelloAnswer> answer =
+                CompletableFuture.completedFuture(hello)
+                        .thenCompose(it -> context.handler().admit(session, it))
+                        .exceptionally(this::defect);
+        if (answer.isDone()) {
+            finish(answer.join());
+        } else {
+            var _ = answer.thenAcceptAsync(this::finish, session::onLoop);
+        }
+    }
+
+    private HelloAnswer defect(Throwable cause) {
+        OutOfMemory.check(cause);
+        LOG.error("closing {} after an unexpected failure", session.remoteAddress(), cause);
+        return new HelloAnswer.Refused(
+                Failures.of(ErrorCode.INTERNAL, "an unexpected failure; see the node's log"));
+    }
+
+    private void finish(HelloAnswer answer) {
+        switch (answer) {
+            case HelloAnswer.Accepted caller ->
+                    session.send(OutboundFrame.plain(FrameKind.WELCOME, 0, welcome(caller)));
+            case HelloAnswer.Refused(Failure failure) -> session.abort(failure);
+        }
+        pending = false;
+        decided.run();
+    }
+
+    private Welcome welcome(HelloAnswer.Accepted caller) {
+        NodeGreeting greeting = context.greeting();
+        return Welcome.newBuilder()
+                .setVersion(FrameLayout.VERSION)
+                .setClusterId(greeting.clusterId())
+                .setNodeId(greeting.nodeId())
+                .setSession(session.id())
+                .setMaxFrameBytes(context.limits().frameBytes())
+                .setMaxBatchBytes(context.limits().batchBytes())
+                .setHeartbeatMs((int) context.network().heartbeat().toMillis())
+                .setServerVersion(greeting.version())
+                .setCaller(caller.caller())
+                .setExpiresInMs(caller.expiresInMs())
+                .build();
+    }
+}
