@@ -9,6 +9,7 @@ import io.hadron.raft.ClusterController;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.peer.ClusterSecret;
 import io.hadron.server.peer.PeerVersions;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -29,9 +30,9 @@ public record ControllerMembership(
             String version,
             Supplier<ClusterController> controller,
             Supplier<@Nullable Whereabouts> places) {
-        String secret = config.cluster().secret();
+        List<String> secrets = config.cluster().secrets();
         return new ControllerMembership(
-                secret.isEmpty() ? null : new JoinProofs(new ClusterSecret(secret)),
+                secrets.isEmpty() ? null : new JoinProofs(new ClusterSecret(secrets)),
                 config.controller().port() != 0,
                 PeerVersions.of(version),
                 controller,

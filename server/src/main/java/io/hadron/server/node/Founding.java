@@ -112,7 +112,7 @@ final class Founding implements NodeIdentity.Founder {
         JoinClient client =
                 new JoinClient(
                         ports,
-                        new ClusterSecret(config.cluster().secret()),
+                        new ClusterSecret(config.cluster().secrets()),
                         config.cluster().joinTargets(),
                         PATIENCE);
         try {

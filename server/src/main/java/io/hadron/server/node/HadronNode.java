@@ -233,8 +233,7 @@ public final class HadronNode implements AutoCloseable {
     /** Opens the port for other nodes. Returns null without a cluster secret. */
     private @Nullable NettyPeerNetwork openPeerPort(NodeStorage storage, HostedGroups groups)
             throws NodeStartException {
-        String secret = config.cluster().secret();
-        if (secret.isEmpty()) {
+        if (config.cluster().secret().isEmpty()) {
             // Again: other nodes may have joined during the start.
             starting.checkSecret(controller.metadata());
             return null;
@@ -244,7 +243,7 @@ public final class HadronNode implements AutoCloseable {
                         NettyPeerNetwork.bind(
                                 ports,
                                 config.peer(),
-                                new ClusterSecret(secret),
+                                new ClusterSecret(config.cluster().secrets()),
                                 storage.buffers(),
                                 groups.arrivals()::within,
                                 groups.member().peerEvents()),

@@ -4,12 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The secret that all nodes of a cluster share. It never leaves the node: nodes exchange proofs,
- * each valid for one challenge only.
+ * each valid for one challenge only. While the secret is replaced, a node proves with its own
+ * secret, and accepts proofs of a second one.
  */
 public final class ClusterSecret {
     /** Length of a nonce in bytes. */
@@ -18,13 +20,23 @@ public final class ClusterSecret {
     private static final String MAC = "HmacSHA256";
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private final SecretKeySpec key;
+    private final List<SecretKeySpec> keys;
 
     public ClusterSecret(String secret) {
-        if (secret.isEmpty()) {
+        this(List.of(secret));
+    }
+
+    /**
+     * @param secrets this node's secret, then the others that it accepts
+     */
+    public ClusterSecret(List<String> secrets) {
+        if (secrets.isEmpty() || secrets.contains("")) {
             throw new IllegalArgumentException("the cluster secret is empty");
         }
-        key = new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), MAC);
+        keys =
+                secrets.stream()
+                        .map(text -> new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), MAC))
+                        .toList();
     }
 
     /** Makes a random nonce. */
@@ -41,6 +53,10 @@ public final class ClusterSecret {
      * @param parts the messages of both sides; their lengths are part of the proof
      */
     public byte[] proof(String role, byte[]... parts) {
+        return proof(keys.getFirst(), role, parts);
+    }
+
+    private static byte[] proof(SecretKeySpec key, String role, byte[]... parts) {
         try {
             Mac mac = Mac.getInstance(MAC);
             mac.init(key);
@@ -63,7 +79,7 @@ public final class ClusterSecret {
 
     /** Verifies a proof in constant time. */
     public boolean proves(byte[] proof, String role, byte[]... parts) {
-        return MessageDigest.isEqual(proof, proof(role, parts));
+        return keys.stream().anyMatch(key -> MessageDigest.isEqual(proof, proof(key, role, parts)));
     }
 
     @Override
