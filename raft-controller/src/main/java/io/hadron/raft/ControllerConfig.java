@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of this node's cluster controller.
@@ -66,8 +67,9 @@ public record ControllerConfig(
      * @param port the port to listen on; 0 = a free port, chosen at every start
      * @param advertised {@code host:port} for other nodes; empty = the address that the node
      *     listens on
+     * @param tls null = plain connections only
      */
-    public record Listen(String host, int port, String advertised) {
+    public record Listen(String host, int port, String advertised, @Nullable ControllerTls tls) {
         public Listen {
             if (port < 0 || port > 65_535) {
                 throw new IllegalArgumentException("crc.port " + port + ": must be 0 to 65535");
@@ -75,6 +77,10 @@ public record ControllerConfig(
             if (!advertised.isEmpty()) {
                 checkAddress(advertised);
             }
+        }
+
+        public Listen(String host, int port, String advertised) {
+            this(host, port, advertised, null);
         }
 
         /** The address for other nodes, after the port is bound. */

@@ -76,7 +76,8 @@ public final class ForcedController implements AutoCloseable {
     public static ForcedController open(
             ControllerConfig config, MetadataStore store, ControllerListener listener)
             throws ControllerStartException {
-        Listen hidden = new Listen("127.0.0.1", 0, config.listen().advertised());
+        Listen hidden =
+                new Listen("127.0.0.1", 0, config.listen().advertised(), config.listen().tls());
         ControllerConfig settings =
                 new ControllerConfig(
                         config.dir(),

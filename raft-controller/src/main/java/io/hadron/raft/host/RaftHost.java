@@ -35,7 +35,7 @@ public final class RaftHost implements Closeable {
     private final Listen listen;
     private final ControllerDirectory directory;
     private final RaftProperties properties;
-    private final Parameters parameters = PromptRpcType.parameters();
+    private final Parameters parameters;
     private final RaftServer server;
     private final RaftView view;
     private volatile @Nullable RaftInside inside;
@@ -44,6 +44,7 @@ public final class RaftHost implements Closeable {
             ControllerConfig config, ControllerDirectory directory, ControllerStateMachine machine)
             throws IOException {
         this.listen = config.listen();
+        this.parameters = PromptRpcType.parameters(listen.tls());
         this.directory = directory;
         this.machine = machine;
         this.properties = RaftSettings.of(config, directory.raftDir(), directory.isAlone());

@@ -31,7 +31,7 @@ public final class LeaderLink implements AutoCloseable {
     private final RaftServer server;
     private final RaftView view;
     private final RaftProperties properties;
-    private final Parameters parameters;
+    private final GrpcFactory transport;
     private final PeerAddresses addresses;
     private final List<RaftPeer> seeds = new ArrayList<>();
     private final Map<RaftPeerId, Remote> remotes = new HashMap<>();
@@ -50,7 +50,7 @@ public final class LeaderLink implements AutoCloseable {
         this.server = server;
         this.view = view;
         this.properties = properties;
-        this.parameters = parameters;
+        this.transport = new GrpcFactory(parameters);
         this.addresses = addresses;
         seeds.forEach((node, address) -> {
             if (!Peers.id(node).equals(server.getId())) {
@@ -169,7 +169,7 @@ public final class LeaderLink implements AutoCloseable {
 
     private Remote connect(RaftPeer target, RaftProperties properties) {
         ClientId client = ClientId.randomId();
-        RaftClientRpc rpc = new GrpcFactory(parameters).newRaftClientRpc(client, properties);
+        RaftClientRpc rpc = transport.newRaftClientRpc(client, properties);
         rpc.addRaftPeers(List.of(target));
         return new Remote(target.getAddress(), client, rpc);
     }

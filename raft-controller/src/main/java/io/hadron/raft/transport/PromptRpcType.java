@@ -1,5 +1,6 @@
 package io.hadron.raft.transport;
 
+import io.hadron.raft.ControllerTls;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -10,6 +11,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis's gRPC transport with {@link PromptAppender} and {@link MemberAnswers}. Ratis loads this
@@ -19,10 +21,16 @@ public final class PromptRpcType implements RpcType {
     /**
      * The parameters of this transport, for a node's server and for the connections that it dials.
      */
-    public static Parameters parameters() {
+    public static Parameters parameters(@Nullable ControllerTls tls) {
         Parameters parameters = new Parameters();
+        RatisTls secured = tls == null ? null : new RatisTls(tls);
+        if (secured != null && secured.mode().dialsTls()) {
+            GrpcConfigKeys.TLS.setConf(parameters, secured.settings());
+        }
+        // gRPC's own TLS would refuse plain connections in every mode.
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, (server, _) -> SilentConnections.limit(server));
+                parameters,
+                (server, _) -> SilentConnections.limit(server.sslContext(null), secured));
         return parameters;
     }
 

@@ -22,6 +22,7 @@ import io.hadron.raft.ControllerConfig.Mode;
 import io.hadron.raft.ControllerConfig.Timing;
 import io.hadron.raft.ControllerHooks;
 import io.hadron.raft.ControllerMetrics;
+import io.hadron.raft.ControllerTls;
 import io.hadron.raft.LeaderDuty;
 import io.hadron.raft.host.RaftHost;
 import io.hadron.raft.machine.ControllerStateMachine;
@@ -61,6 +62,9 @@ public final class ControllerCluster implements AutoCloseable {
 
     /** Comes between the next nodes that start and their stores. */
     UnaryOperator<MetadataStore> stores = UnaryOperator.identity();
+
+    /** The TLS of each node at its next start. */
+    final Map<Integer, ControllerTls> tls = new TreeMap<>();
 
     public ControllerCluster(Path dir, Timing timing) {
         this.dir = dir;
@@ -168,7 +172,7 @@ public final class ControllerCluster implements AutoCloseable {
                 dir(node).resolve("controller"),
                 identity,
                 mode,
-                new Listen("127.0.0.1", ports.get(node), ""),
+                new Listen("127.0.0.1", ports.get(node), "", tls.get(node)),
                 peers,
                 timing);
     }
