@@ -12,6 +12,7 @@ import io.hadron.proto.wire.JoinRequest;
 import io.hadron.proto.wire.JoinResponse;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.network.NodePorts;
+import io.hadron.server.nodekey.KeyMismatchException;
 import io.hadron.server.peer.ClusterSecret;
 import java.io.IOException;
 import java.net.SocketException;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,6 +84,10 @@ public final class JoinClient {
                     return ask(target, storeId, profile);
                 } catch (WireCall.FailedException e) {
                     last = refused(target, e);
+                } catch (KeyMismatchException e) {
+                    throw new JoinException(
+                            target + ": " + e.getMessage(),
+                            "Check cluster.join and cluster.secret. A proxy between nodes must pass TLS through.");
                 } catch (IOException e) {
                     last = target + ": " + inWords(e);
                 }
@@ -110,7 +116,9 @@ public final class JoinClient {
         if (failure instanceof UnknownHostException) {
             return "unknown host";
         }
-        return failure instanceof SocketException || failure instanceof SocketTimeoutException
+        return failure instanceof SocketException
+                        || failure instanceof SocketTimeoutException
+                        || failure instanceof SSLException
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();
     }

@@ -4,6 +4,7 @@ import io.hadron.proto.wire.JoinAnswer;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.network.NodePorts;
+import io.hadron.server.nodekey.KeyMismatchException;
 import io.hadron.server.peer.ClusterSecret;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,10 @@ import org.slf4j.LoggerFactory;
 public final class Search implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Search.class);
     private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    /** The first TLS handshakes of a process are slow, on both sides. */
+    private static final Duration FIRST_PATIENCE_WITH_TLS = Duration.ofSeconds(6);
+
     private static final long PAUSE_MS = 500;
 
     /**
@@ -64,7 +69,7 @@ public final class Search implements AutoCloseable {
         this.whereabouts = whereabouts;
         this.client =
                 new JoinClient(
-                        ports, new ClusterSecret(config.cluster().secret()), List.of(), PATIENCE);
+                        ports, new ClusterSecret(config.cluster().secrets()), List.of(), PATIENCE);
     }
 
     /**
@@ -77,7 +82,7 @@ public final class Search implements AutoCloseable {
             door =
                     EarlyDoor.open(
                             ports,
-                            new JoinProofs(new ClusterSecret(config.cluster().secret())),
+                            new JoinProofs(new ClusterSecret(config.cluster().secrets())),
                             cluster,
                             whereabouts);
         }
@@ -102,8 +107,11 @@ public final class Search implements AutoCloseable {
         }
     }
 
-    /** Asks all known addresses once, for up to two seconds. */
+    /** Asks all known addresses once, for a few seconds at most. */
     public SearchResult ask() throws InterruptedException {
+        if (ports.mode().dialsTls()) {
+            var _ = ports.nodeKey().await(); // not at the cost of the time for answers
+        }
         int round = rounds++;
         Set<HostPort> targets = new LinkedHashSet<>(whereabouts.others());
         targets.addAll(config.cluster().joinTargets());
@@ -113,7 +121,9 @@ public final class Search implements AutoCloseable {
         try {
             List<Future<@Nullable JoinAnswer>> answers = new ArrayList<>();
             targets.forEach(target -> answers.add(calls.submit(() -> answer(target, round))));
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            Duration patience =
+                    round == 0 && ports.mode().dialsTls() ? FIRST_PATIENCE_WITH_TLS : PATIENCE;
+            long deadline = System.nanoTime() + patience.toNanos();
             for (Future<@Nullable JoinAnswer> coming : answers) {
                 JoinAnswer answer = await(coming, deadline);
                 if (answer != null) {
@@ -148,6 +158,10 @@ public final class Search implements AutoCloseable {
                         "another cluster answers at {}, where this node expected a member of its own;"
                                 + " check cluster.join",
                         target);
+            }
+        } catch (KeyMismatchException e) {
+            if (told.add("key of " + target)) {
+                LOG.warn("no connection with {}: {}", target, e.getMessage());
             }
         } catch (IOException e) {
             LOG.debug("no answer about the other nodes from {}: {}", target, e.toString());

@@ -97,7 +97,7 @@ public final class DevCluster {
             before = place;
         }
         awaitReady();
-        awaitVoters(places.getFirst());
+        awaitVoters(places.getFirst(), new StatusProbe(layout.secret()));
     }
 
     /**
@@ -128,14 +128,14 @@ public final class DevCluster {
     }
 
     /** Waits until the cluster controller has enough voters to survive the loss of a node. */
-    private void awaitVoters(DevLayout.DevPlace place)
+    private void awaitVoters(DevLayout.DevPlace place, StatusProbe probe)
             throws InterruptedException, TimeoutException {
         int wanted = nodes.size() >= 5 ? 5 : nodes.size() >= 3 ? 3 : 1;
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
         String last = "";
         while (System.nanoTime() < deadline) {
             try {
-                StatusResponse status = StatusProbe.ask(new HostPort("127.0.0.1", place.port()));
+                StatusResponse status = probe.ask(new HostPort("127.0.0.1", place.port()));
                 if (status.getCrcVotersCount() >= wanted && status.getReady()) {
                     return;
                 }

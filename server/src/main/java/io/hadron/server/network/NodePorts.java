@@ -1,9 +1,12 @@
 package io.hadron.server.network;
 
+import io.hadron.core.model.SecurityMode;
 import io.hadron.raft.ControllerConfig.Listen;
+import io.hadron.raft.ControllerTls;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.nodekey.NodeKey;
+import io.hadron.server.nodekey.NodeTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -11,12 +14,18 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Opens the ports of this node, and dials the ports of other nodes. No other class of the server
@@ -41,6 +50,10 @@ public final class NodePorts {
     /** The key by which this node and the others know each other. */
     public NodeKey nodeKey() {
         return nodeKey;
+    }
+
+    public SecurityMode mode() {
+        return config.security().mode();
     }
 
     /** Opens the port for clients. */
@@ -94,7 +107,16 @@ public final class NodePorts {
                 own.advertised().isEmpty() || own.port() == 0
                         ? ""
                         : own.addressForPeers(own.port()).toString();
-        return new Listen(own.host(), own.port(), advertised);
+        return new Listen(
+                own.host(),
+                own.port(),
+                advertised,
+                new ControllerTls(mode(), this::controllerKeys));
+    }
+
+    private ControllerTls.Keys controllerKeys() {
+        NodeTls tls = nodeKey.await();
+        return new ControllerTls.Keys(tls.keyManager(), tls.trustManager());
     }
 
     /** Connects to the peer port of another node, within {@code peer.timeout}. Does not block. */
@@ -125,6 +147,34 @@ public final class NodePorts {
             }
         }
         throw failure == null ? new UnknownHostException(target.host()) : failure;
+    }
+
+    /** As {@link #dialBroker}, with the node key. The handshake begins with the first write. */
+    public Socket dialBrokerAsNode(HostPort target) throws IOException {
+        SSLSocketFactory sockets = nodeKey.await().forSockets().getSocketFactory();
+        SSLSocket socket =
+                (SSLSocket)
+                        sockets.createSocket(
+                                dialBroker(target), NodeKey.SERVER_NAME, target.port(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setProtocols(new String[] {NodeTls.PROTOCOL});
+        parameters.setServerNames(List.of(new SNIHostName(NodeKey.SERVER_NAME)));
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+
+    /**
+     * Adds the node key to a connection of {@link #openBrokerEarly}. The handshake begins with the
+     * first read.
+     *
+     * @param consumed the bytes that were read from the connection already
+     */
+    public Socket acceptNode(Socket accepted, InputStream consumed) throws IOException {
+        SSLSocketFactory sockets = nodeKey.await().forSockets().getSocketFactory();
+        SSLSocket socket = (SSLSocket) sockets.createSocket(accepted, consumed, true);
+        socket.setEnabledProtocols(new String[] {NodeTls.PROTOCOL});
+        socket.setNeedClientAuth(true);
+        return socket;
     }
 
     private InetSocketAddress brokerAddress() {
