@@ -59,6 +59,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
 
     private final PeerConfig config;
     private final ClusterSecret secret;
+    private final PeerTls tls;
     private final PooledBuffers buffers;
     private final UnaryOperator<BufferPool> arrivals;
     private final PeerEvents events;
@@ -83,6 +84,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
             PeerEvents events) {
         this.config = config;
         this.secret = secret;
+        this.tls = new PeerTls(ports.nodeKey(), ports.mode());
         this.buffers = buffers;
         this.arrivals = arrivals;
         this.events = events;
@@ -115,7 +117,8 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
 
     /** Begins to accept and make connections, with the given identity. */
     public void begin(PeerSelf self) {
-        context = new PeerContext(config, secret, self, arrivals.apply(buffers), () -> members);
+        context =
+                new PeerContext(config, secret, tls, self, arrivals.apply(buffers), () -> members);
         Channel server = listening;
         if (server != null) {
             server.config().setAutoRead(true);
@@ -259,6 +262,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
                 }
                 open.add(channel);
                 channel.closeFuture().addListener(gone -> open.remove(channel));
+                tls.prepare(channel, dialed != null);
                 channel.pipeline()
                         .addLast(
                                 new PeerConnection(

@@ -187,7 +187,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
     public void other(int kind, ByteBuffer head) throws FrameException {
         NodeId from = other;
         if (from == null) {
-            step(handshake.receive(kind, head));
+            if (context.tls().refuses(channel)) {
+                refuse(
+                        PeerRefusal.TLS_REQUIRED,
+                        "node "
+                                + context.self().node()
+                                + " has security.mode required; a node that dials it needs mixed or required");
+            } else {
+                step(handshake.receive(kind, head));
+            }
             return;
         }
         switch (kind) {
@@ -320,7 +328,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         OutOfMemory.check(cause);
-        if (cause instanceof IOException) {
+        String ofTls = PeerTls.describe(cause);
+        if (ofTls != null) {
+            if (end == End.BROKEN) {
+                end = other == null ? End.REFUSED : End.CLOSED;
+                why = ofTls;
+            }
+        } else if (cause instanceof IOException) {
             LOG.debug("the connection with {} broke", name(), cause);
         } else {
             LOG.error("closing {} after an unexpected failure", name(), cause);

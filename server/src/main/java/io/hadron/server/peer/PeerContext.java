@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 record PeerContext(
         PeerConfig config,
         ClusterSecret secret,
+        PeerTls tls,
         PeerSelf self,
         BufferPool buffers,
         Supplier<Map<NodeId, PeerPlace>> members) {}

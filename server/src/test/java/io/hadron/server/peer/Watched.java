@@ -6,6 +6,7 @@ import io.hadron.core.replication.PeerMessage;
 import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.HostPort;
+import io.hadron.server.config.ServerConfig;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import java.io.IOException;
@@ -34,14 +35,21 @@ final class Watched implements PeerEvents, AutoCloseable {
     private final int id;
 
     Watched(int id, int port, String secret, String settings) throws IOException {
+        this(
+                id,
+                ConfigLoader.parse(
+                        "test",
+                        "{cluster: {secret: %s}, peer: {port: %s, %s}}"
+                                .formatted(secret, port, settings)));
+    }
+
+    Watched(int id, ServerConfig config) throws IOException {
         this.id = id;
-        String yaml = "peer: {port: " + port + ", " + settings + "}";
-        var config = ConfigLoader.parse("test", yaml);
         network =
                 NettyPeerNetwork.bind(
                         new NodePorts(config),
                         config.peer(),
-                        new ClusterSecret(secret),
+                        new ClusterSecret(config.cluster().secrets()),
                         buffers,
                         pool -> pool,
                         this);
