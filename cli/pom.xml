@@ -36,7 +36,6 @@
     <dependency>
       <groupId>io.hadron</groupId>
       <artifactId>hadron-server</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

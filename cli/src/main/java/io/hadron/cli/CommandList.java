@@ -24,6 +24,7 @@ import io.hadron.cli.schema.LintCommand;
 import io.hadron.cli.schema.PlanCommand;
 import io.hadron.cli.schema.StreamCommand;
 import io.hadron.cli.schema.WaitCommand;
+import io.hadron.cli.tools.CertsCommand;
 import io.hadron.cli.tools.CompletionCommand;
 import io.hadron.cli.tools.ContextCommand;
 import io.hadron.cli.tools.DoctorCommand;
@@ -65,6 +66,7 @@ final class CommandList {
                     WhoAmICommand.class,
                     TokenCommand.class,
                     UserCommand.class,
+                    CertsCommand.class,
                     DoctorCommand.class,
                     ContextCommand.class,
                     CompletionCommand.class,

@@ -79,7 +79,7 @@ final class Walls {
                                             "client", "control", "core", "proto", "raft", "server",
                                             "storage")),
                             Map.entry("spring", List.of("client", "proto")),
-                            // The server is on the command line's class path at run time only.
+                            // Of the server, the command line calls only the certificate authority.
                             Map.entry(
                                     "cli",
                                     List.of(
@@ -89,7 +89,8 @@ final class Walls {
                                             "launch",
                                             "operations",
                                             "outbox",
-                                            "proto")),
+                                            "proto",
+                                            "server.certs")),
                             Map.entry("operations", List.of("client", "core", "ddl", "proto")),
                             Map.entry("outbox", List.of("client", "core", "ddl", "proto")),
                             Map.entry(
