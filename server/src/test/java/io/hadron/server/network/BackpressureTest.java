@@ -30,11 +30,11 @@ class BackpressureTest {
               outboundPerConnection: 8MiB}
             """;
 
-    private final EchoHandler handler = new EchoHandler();
+    final EchoHandler handler = new EchoHandler();
     private final Leaks leaks = new Leaks();
     private final AtomicInteger pauses = new AtomicInteger();
-    private PooledBuffers buffers;
-    private NetworkServer server;
+    PooledBuffers buffers;
+    NetworkServer server;
 
     @BeforeEach
     void start() throws Exception {
@@ -50,6 +50,14 @@ class BackpressureTest {
         leaks.assertNone(buffers);
     }
 
+    NodePorts ports() {
+        return new NodePorts(ConfigLoader.parse("test", "listen: {port: 0}"));
+    }
+
+    WireClient greeted(int port) throws Exception {
+        return WireClient.greeted(port);
+    }
+
     private NetworkServer start(Transport transport, String config) throws Exception {
         NetworkEvents events =
                 new NetworkEvents() {
@@ -59,7 +67,7 @@ class BackpressureTest {
                     }
                 };
         return NetworkServer.start(
-                new NodePorts(ConfigLoader.parse("test", "listen: {port: 0}")),
+                ports(),
                 new NetworkContext(
                         ConfigLoader.parse("test", config),
                         new NodeGreeting("c-1", "n-1", "0.1"),
@@ -76,7 +84,7 @@ class BackpressureTest {
         server = start(transport, CONFIG);
         handler.hold = true;
         int count = 20;
-        try (WireClient client = WireClient.greeted(server.port())) {
+        try (WireClient client = greeted(server.port())) {
             Thread sender = Thread.ofVirtual().start(() -> sendAll(client, count));
             Awaitility.await().until(() -> pauses.get() == 1);
             int before = handler.held.size();
@@ -105,7 +113,7 @@ class BackpressureTest {
 
     @Test
     void tellsPushersToWait() throws Exception {
-        try (WireClient client = WireClient.greeted(server.port())) {
+        try (WireClient client = greeted(server.port())) {
             Awaitility.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             AtomicLong pushed = new AtomicLong();
@@ -137,7 +145,7 @@ class BackpressureTest {
 
     @Test
     void closesWhoNeverReads() throws Exception {
-        try (WireClient client = WireClient.greeted(server.port())) {
+        try (WireClient client = greeted(server.port())) {
             Awaitility.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             AtomicInteger closed = new AtomicInteger();
@@ -159,8 +167,8 @@ class BackpressureTest {
     void closesTheSilentAndKeepsThoseThatPing() throws Exception {
         server.close();
         server = start(Transport.best(), CONFIG + "network: {heartbeat: 100ms}\n");
-        try (WireClient silent = WireClient.greeted(server.port());
-                WireClient alive = WireClient.greeted(server.port())) {
+        try (WireClient silent = greeted(server.port());
+                WireClient alive = greeted(server.port())) {
             Thread pinging = Thread.ofVirtual().start(() -> pingUntilInterrupted(alive));
             assertThat(silent.read().failure().getCode()).isEqualTo(ErrorCode.TIMEOUT.number());
             assertThat(silent.ended()).isTrue();
@@ -185,7 +193,7 @@ class BackpressureTest {
     void keepsTheOrderOfEachThread() throws Exception {
         int threads = 4;
         int each = 2000;
-        try (WireClient client = WireClient.greeted(server.port())) {
+        try (WireClient client = greeted(server.port())) {
             Awaitility.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             for (int t = 1; t <= threads; t++) {
