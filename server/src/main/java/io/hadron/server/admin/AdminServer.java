@@ -3,6 +3,7 @@ package io.hadron.server.admin;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.SocketSetup;
 import io.hadron.server.network.Transport;
+import io.hadron.server.tls.PortTls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
@@ -52,8 +53,9 @@ public final class AdminServer implements AutoCloseable {
             Supplier<String> metrics,
             Runnable evicted)
             throws IOException {
+        PortTls tls = ports.tls().admin();
         EventLoopGroup loop = Transport.NIO.loops(1, "hadron-admin");
-        Pipeline connections = new Pipeline(new AdminPages(readiness, metrics), evicted);
+        Pipeline connections = new Pipeline(new AdminPages(readiness, metrics), evicted, tls);
         return new AdminServer(
                 loop, ports.openAdmin(SocketSetup.withDefaults(Transport.NIO, loop), connections));
     }
@@ -76,10 +78,12 @@ public final class AdminServer implements AutoCloseable {
     private static final class Pipeline extends ChannelInitializer<Channel> {
         private final AdminPages pages;
         private final Runnable evicted;
+        private final PortTls tls;
         private final SequencedSet<Channel> byLastRequest = new LinkedHashSet<>();
         private boolean warned;
 
-        Pipeline(AdminPages pages, Runnable evicted) {
+        Pipeline(AdminPages pages, Runnable evicted, PortTls tls) {
+            this.tls = tls;
             this.pages = pages;
             this.evicted = evicted;
         }
@@ -97,9 +101,14 @@ public final class AdminServer implements AutoCloseable {
                             .setMaxInitialLineLength(MAX_LINE_BYTES)
                             .setMaxHeaderSize(MAX_HEADER_BYTES);
             channel.pipeline()
+                    .addLast(tls.newHandler())
                     .addLast(new ReadTimeoutHandler(IDLE_SECONDS))
                     .addLast(new HttpServerCodec(limits))
-                    .addLast(new HttpObjectAggregator(MAX_BODY_BYTES, true))
+                    .addLast(new HttpObjectAggregator(MAX_BODY_BYTES, true));
+            if (tls.refusesPlain()) {
+                channel.pipeline().addLast(new PlainRefusal());
+            }
+            channel.pipeline()
                     .addLast(new AdminHandler(pages, () -> byLastRequest.addLast(channel)));
         }
 

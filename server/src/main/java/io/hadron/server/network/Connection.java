@@ -5,6 +5,8 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.session.OutOfMemory;
+import io.hadron.server.tls.PortTls;
+import io.hadron.server.tls.Protection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -37,6 +39,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final FrameDispatch dispatch;
     private final FrameReader reader;
     private final Liveness liveness;
+    private final boolean refusesPlain;
 
     /** Chunks that wait for memory. */
     private final ArrayDeque<ByteBuf> waiting = new ArrayDeque<>();
@@ -49,7 +52,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** True while the input waits for the answer to HELLO. */
     private boolean held;
 
-    Connection(DuplexChannel channel, NetworkContext context) {
+    Connection(DuplexChannel channel, NetworkContext context, boolean refusesPlain) {
+        this.refusesPlain = refusesPlain;
         this.channel = channel;
         this.context = context;
         this.account = context.budget().open(context.limits().inboundBytes());
@@ -212,21 +216,28 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return true;
         }
         return switch (FirstBytes.of(first)) {
-            case FRAME -> true;
+            case FRAME -> isProtectedEnough();
             case HTTP -> {
                 refuseHttp();
                 yield false;
             }
-            case TLS -> {
-                LOG.warn(
-                        "{} uses TLS on the broker port, which does not support it; closed",
-                        session.remoteAddress());
-                context.events().failed(null, ErrorCode.NOT_HADRON.number());
-                session.end();
-                channel.close();
-                yield false;
-            }
         };
+    }
+
+    /** Refuses with a plain frame, which clients without TLS can read too. */
+    private boolean isProtectedEnough() {
+        if (!refusesPlain || Protection.of(channel) != Protection.PLAIN) {
+            return true;
+        }
+        refuse(
+                Failures.of(
+                                ErrorCode.UNAUTHORIZED,
+                                "this node requires TLS, and the connection is plain")
+                        .toBuilder()
+                        .setAdvice(
+                                "Connect with hadron+tls:// and name the cluster's CA file. Upgrade a client that does not know this scheme.")
+                        .build());
+        return false;
     }
 
     private void refuseHttp() {
@@ -267,14 +278,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void refuse(ErrorCode code, String message) {
+        refuse(Failures.of(code, message));
+    }
+
+    private void refuse(Failure failure) {
         if (session.isOpen()) {
             LOG.info(
                     "closing {} ({}): {} {}",
                     session.remoteAddress(),
                     session.clientName(),
-                    code,
-                    message);
-            session.abort(Failures.of(code, message));
+                    ErrorCode.of(failure.getCode()),
+                    failure.getMessage());
+            session.abort(failure);
         }
     }
 
@@ -290,7 +305,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
                 .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
-                .addListener(sent -> channel.shutdownOutput());
+                .addListener(sent -> PortTls.endOutput(channel));
         if (!paused && !held) {
             channel.config().setAutoRead(true);
         }

@@ -7,20 +7,14 @@ import java.util.Set;
 enum FirstBytes {
     /** Possibly a frame of the broker protocol. */
     FRAME,
-    HTTP,
-    TLS;
+    HTTP;
 
     static final int COUNT = 4;
 
     private static final Set<String> HTTP_STARTS =
             Set.of("GET ", "POST", "PUT ", "HEAD", "DELE", "OPTI", "PATC", "CONN", "TRAC", "PRI ");
-    private static final int TLS_HANDSHAKE = 0x16;
-    private static final int TLS_MAJOR = 3;
 
     static FirstBytes of(byte[] bytes) {
-        if (bytes[0] == TLS_HANDSHAKE && bytes[1] == TLS_MAJOR) {
-            return TLS;
-        }
         return HTTP_STARTS.contains(new String(bytes, 0, COUNT, StandardCharsets.US_ASCII))
                 ? HTTP
                 : FRAME;

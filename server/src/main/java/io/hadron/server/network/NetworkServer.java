@@ -3,6 +3,7 @@ package io.hadron.server.network;
 import io.hadron.control.session.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.server.tls.PortTls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
@@ -43,6 +44,7 @@ public final class NetworkServer implements AutoCloseable {
     static NetworkServer start(
             NodePorts ports, NetworkContext context, PooledBuffers buffers, Transport transport)
             throws IOException {
+        PortTls tls = ports.tls().broker();
         EventLoopGroup loops = transport.loops(context.network().ioThreads(), "hadron-io");
         SocketSetup setup =
                 SocketSetup.forBatches(
@@ -51,7 +53,7 @@ public final class NetworkServer implements AutoCloseable {
                         buffers,
                         context.network().receiveBuffer().toInt(),
                         new WriteBufferWaterMark(Limits.LOW_WATER_BYTES, Limits.LOW_WATER_BYTES));
-        Channel listening = ports.openBroker(setup, initializer(context));
+        Channel listening = ports.openBroker(setup, initializer(context, tls));
         NetworkServer server = new NetworkServer(context, loops, listening);
         var _ =
                 loops.next()
@@ -61,11 +63,15 @@ public final class NetworkServer implements AutoCloseable {
         return server;
     }
 
-    private static ChannelInitializer<DuplexChannel> initializer(NetworkContext context) {
+    private static ChannelInitializer<DuplexChannel> initializer(
+            NetworkContext context, PortTls tls) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(DuplexChannel channel) {
-                channel.pipeline().addLast(new Connection(channel, context));
+                channel.pipeline()
+                        .addLast(
+                                tls.newHandler(),
+                                new Connection(channel, context, tls.refusesPlain()));
             }
         };
     }

@@ -1,12 +1,16 @@
 package io.hadron.server.network;
 
 import io.hadron.core.model.SecurityMode;
+import io.hadron.proto.tls.TlsFileException;
 import io.hadron.raft.ControllerConfig.Listen;
 import io.hadron.raft.ControllerTls;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.nodekey.NodeKey;
 import io.hadron.server.nodekey.NodeTls;
+import io.hadron.server.tls.ListenerTls;
+import io.hadron.server.tls.Offer;
+import io.hadron.server.tls.Protection;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -21,11 +25,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the ports of this node, and dials the ports of other nodes. No other class of the server
@@ -41,6 +48,7 @@ public final class NodePorts {
 
     private final ServerConfig config;
     private final NodeKey nodeKey;
+    private @Nullable ListenerTls tls;
 
     public NodePorts(ServerConfig config) {
         this.config = config;
@@ -54,6 +62,26 @@ public final class NodePorts {
 
     public SecurityMode mode() {
         return config.security().mode();
+    }
+
+    /**
+     * The TLS of the broker and admin ports. The first call reads the certificates; the node closes
+     * the result.
+     */
+    public synchronized ListenerTls tls() throws TlsFileException {
+        if (tls == null) {
+            tls = ListenerTls.open(config, Map.of(NodeKey.SERVER_NAME, this::offerToNodes));
+        }
+        return tls;
+    }
+
+    private CompletableFuture<Offer> offerToNodes() {
+        return nodeKey.load()
+                .thenApply(key -> {
+                    Offer.PeerCheck pinned =
+                            chain -> key.trustManager().checkClientTrusted(chain, "EC");
+                    return new Offer(key.server(), Protection.NODE, pinned);
+                });
     }
 
     /** Opens the port for clients. */

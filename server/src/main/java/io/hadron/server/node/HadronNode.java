@@ -88,6 +88,7 @@ public final class HadronNode implements AutoCloseable {
     private void start() throws NodeStartException, InterruptedException {
         LibraryFolder.choose(config.node().data(), config.node().create());
         checkLimits();
+        parts.add(TlsStart.open(config, ports, metrics));
         openAdminPort();
         NodeIdentity identity = openDirectory();
         Store store = openStore(identity);

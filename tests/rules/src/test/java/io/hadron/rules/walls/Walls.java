@@ -129,8 +129,15 @@ final class Walls {
                                             "io.hadron.server.peer..",
                                             "io.hadron.server.admin..",
                                             "io.hadron.server.tls..",
+                                            "io.hadron.server.nodekey",
                                             "io.hadron.client.internal..")),
                             Map.entry("com.nimbusds..", List.of("io.hadron.server.oidc")),
+                            Map.entry(
+                                    "org.bouncycastle..",
+                                    List.of(
+                                            "io.hadron.server.auth..",
+                                            "io.hadron.server.certs",
+                                            "io.hadron.server.nodekey")),
                             Map.entry("org.snakeyaml..", List.of("io.hadron.ddl..")),
                             Map.entry("com.github.luben..", List.of("io.hadron.proto..")),
                             Map.entry("net.jpountz..", List.of("io.hadron.proto..")),
