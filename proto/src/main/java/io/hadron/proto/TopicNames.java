@@ -15,6 +15,43 @@ public final class TopicNames {
 
     private TopicNames() {}
 
+    /** Returns true for the broker's own topics. No wildcard stands for their first word. */
+    public static boolean isSystem(String topic) {
+        return topic.startsWith("_hadron.");
+    }
+
+    /** Returns true if the outer pattern matches every topic that the inner one matches. */
+    public static boolean covers(String outer, String inner) {
+        if (isSystem(inner) && !isSystem(outer)) {
+            return false;
+        }
+        int out = 0;
+        int in = 0;
+        while (out <= outer.length() && in <= inner.length()) {
+            if (outer.startsWith(">", out)) {
+                return true;
+            }
+            int outLength = wordLength(outer, out);
+            int inLength = wordLength(inner, in);
+            boolean fits =
+                    outer.startsWith("*", out)
+                            ? !inner.startsWith(">", in)
+                            : outLength == inLength
+                                    && outer.regionMatches(out, inner, in, inLength);
+            if (!fits) {
+                return false;
+            }
+            out += outLength + 1;
+            in += inLength + 1;
+        }
+        return out > outer.length() && in > inner.length();
+    }
+
+    private static int wordLength(String text, int from) {
+        int dot = text.indexOf('.', from);
+        return (dot < 0 ? text.length() : dot) - from;
+    }
+
     /** Returns why the text is no topic, or no pattern; null if it is one. */
     public static @Nullable String problem(String text, boolean pattern) {
         if (text.length() > MAX_LENGTH) {

@@ -1,5 +1,6 @@
 package io.hadron.server.topic;
 
+import io.hadron.proto.TopicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +49,9 @@ final class TopicTrie<T> {
             found.addAll(values);
             return;
         }
+        boolean wildcards = from > 0 || !TopicNames.isSystem(topic);
         TopicTrie<T> rest = children.get(">");
-        if (rest != null) {
+        if (rest != null && wildcards) {
             found.addAll(rest.values);
         }
         int dot = topic.indexOf('.', from);
@@ -59,7 +61,7 @@ final class TopicTrie<T> {
             same.collect(topic, end + 1, found);
         }
         TopicTrie<T> any = children.get("*");
-        if (any != null) {
+        if (any != null && wildcards) {
             any.collect(topic, end + 1, found);
         }
     }
