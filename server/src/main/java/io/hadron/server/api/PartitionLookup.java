@@ -9,6 +9,7 @@ import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.ErrorCode;
@@ -65,7 +66,7 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
     }
 
     static void requireWritable(PartitionPlace place) throws RequestFailure {
-        if (place.holdsDecisions()) {
+        if (place.name().namespace().equals(NamespaceName.SYSTEM)) {
             throw new RequestFailure(
                     ErrorCode.INVALID_NAME, place.name() + " belongs to the broker");
         }
