@@ -38,7 +38,7 @@ final class StreamEntry {
         this.lane = lane;
         this.cache = cache;
         this.name = name;
-        this.watch = new StreamWatch(lane, name, this::told);
+        this.watch = new StreamWatch(lane, name, this::told, this::forget);
     }
 
     @Nullable StreamInfo known() {
@@ -125,9 +125,13 @@ final class StreamEntry {
             }
         }
         if (response.getUnknownList().contains(name.toString())) {
-            info = null;
-            tell(null);
+            forget();
         }
+    }
+
+    private void forget() {
+        info = null;
+        tell(null);
     }
 
     private void learn(StreamInfo news) {

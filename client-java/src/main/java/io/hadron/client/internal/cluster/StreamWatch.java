@@ -31,6 +31,7 @@ final class StreamWatch {
     private final Lane lane;
     private final StreamName stream;
     private final Consumer<MetadataResponse> told;
+    private final Runnable hidden;
     private final Backoff backoff;
     private boolean wanted;
     private boolean unsupported;
@@ -42,10 +43,11 @@ final class StreamWatch {
     private boolean doubted;
     private boolean looking;
 
-    StreamWatch(Lane lane, StreamName stream, Consumer<MetadataResponse> told) {
+    StreamWatch(Lane lane, StreamName stream, Consumer<MetadataResponse> told, Runnable hidden) {
         this.lane = lane;
         this.stream = stream;
         this.told = told;
+        this.hidden = hidden;
         this.backoff = lane.backoff();
     }
 
@@ -222,6 +224,13 @@ final class StreamWatch {
                 if (error.code() == ErrorCode.UNKNOWN_METHOD) {
                     unsupported = true;
                     stop();
+                    return;
+                }
+                if (error.code() == ErrorCode.FORBIDDEN) {
+                    // Requests with the known ids would be retried as unknown. A look-up by name
+                    // fails at once.
+                    later();
+                    hidden.run();
                     return;
                 }
                 Connection on = connection;
