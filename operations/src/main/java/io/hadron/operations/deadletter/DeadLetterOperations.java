@@ -1,6 +1,7 @@
 package io.hadron.operations.deadletter;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.PartitionOffsets;
@@ -10,6 +11,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Backlog;
 import io.hadron.operations.data.RecordJson;
+import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,14 +30,26 @@ public final class DeadLetterOperations {
         List<ObjectNode> rows = new ArrayList<>();
         for (GroupInfo group : groups) {
             if (!group.deadLetter().isEmpty()) {
-                rows.add(row(call, LetterOwner.of(group), groups));
+                addRow(rows, call, LetterOwner.of(group), groups);
             }
         }
         call.admin().get("Pipeline", namespace, "").stream()
                 .map(LetterOwner::of)
                 .filter(owner -> !owner.deadLetter().isEmpty())
-                .forEach(owner -> rows.add(row(call, owner, groups)));
+                .forEach(owner -> addRow(rows, call, owner, groups));
         return rows;
+    }
+
+    private static void addRow(
+            List<ObjectNode> rows, Call call, LetterOwner owner, List<GroupInfo> all) {
+        try {
+            rows.add(row(call, owner, all));
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+            call.say("left out " + owner.fullName() + ": " + e.fault().message());
+        }
     }
 
     private static ObjectNode row(Call call, LetterOwner owner, List<GroupInfo> all) {

@@ -70,7 +70,7 @@ final class Originals {
         } catch (NumberFormatException e) {
             return null;
         } catch (HadronException e) {
-            if (e.retryable()) {
+            if (e.retryable() || e.code() == ErrorCode.FORBIDDEN) {
                 throw e;
             }
             return null;

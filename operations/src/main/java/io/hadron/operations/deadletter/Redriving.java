@@ -54,6 +54,9 @@ final class Redriving {
     /** Letters that cannot be sent now, with the reason. */
     private final TreeMap<String, String> kept = new TreeMap<>();
 
+    /** A missing right ends the redrive once its batch is settled. */
+    private @Nullable HadronException forbidden;
+
     /**
      * Creates a redrive.
      *
@@ -92,6 +95,11 @@ final class Redriving {
                     continue;
                 }
                 sent += send(batch);
+                if (forbidden != null) {
+                    throw HadronException.of(
+                            forbidden.fault().during("redriving, after " + sent + " letters"),
+                            forbidden);
+                }
             }
         } finally {
             publishers.values().forEach(Publisher::close);
@@ -233,7 +241,9 @@ final class Redriving {
     /** Keeps a letter for a later redrive, and reports the reason once. */
     private void keep(Delivery letter, HadronException why) {
         letter.nack(ASIDE);
-        if (kept.put(nameOf(letter), why.fault().message()) == null) {
+        if (why.code() == ErrorCode.FORBIDDEN) {
+            forbidden = why;
+        } else if (kept.put(nameOf(letter), why.fault().message()) == null) {
             String advice =
                     why.code() == ErrorCode.RECORD_TOO_LARGE
                             ? "; raise the stream's maxRecordSize, or choose another stream with --to"

@@ -1,8 +1,10 @@
 package io.hadron.operations.deadletter;
 
+import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.operations.Call;
 import io.hadron.operations.data.Backlog;
+import io.hadron.proto.ErrorCode;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the contents of a dead-letter stream. */
@@ -22,8 +24,8 @@ final class StreamSize {
     }
 
     /**
-     * Returns the number of records on a stream. For large streams, returns the number of offsets
-     * instead, since counting would take long.
+     * Returns the number of records on a stream. Returns the number of offsets instead if counting
+     * would take long, or if the caller may not read the stream.
      */
     static long records(Call call, String stream) {
         long most = offsets(call, stream);
@@ -31,7 +33,14 @@ final class StreamSize {
             return most;
         }
         AtomicLong count = new AtomicLong();
-        Backlog.read(call, stream, StartAt.first(), record -> count.incrementAndGet() > 0);
+        try {
+            Backlog.read(call, stream, StartAt.first(), record -> count.incrementAndGet() > 0);
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+            return most;
+        }
         return count.get();
     }
 }
