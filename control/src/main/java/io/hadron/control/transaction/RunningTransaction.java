@@ -2,6 +2,7 @@ package io.hadron.control.transaction;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ProduceAnswer;
@@ -61,6 +62,7 @@ final class RunningTransaction {
     private final long id;
     private final Statements statements;
     private final TransactionSize size = new TransactionSize();
+    private final UsedObjects used;
     private final int timeoutMs;
     private final long sinceNanos;
     private final Deque<Unanswered> requests = new ArrayDeque<>(2);
@@ -77,6 +79,7 @@ final class RunningTransaction {
         this.channel = channel;
         this.id = id;
         this.statements = statements;
+        this.used = new UsedObjects(statements);
         this.timeoutMs = timeoutMs;
         this.sinceNanos = term.shard().nanoTime();
     }
@@ -167,6 +170,7 @@ final class RunningTransaction {
                                     call.release()));
         }
         for (TxAck ack : call.header().getAcksList()) {
+            used.add(ack);
             ByteString messages = ack.getMessages().toByteString();
             term.outbox()
                     .to(statements.group(number), messages.size())
@@ -375,6 +379,14 @@ final class RunningTransaction {
 
     private long millisSince(long nanos) {
         return TimeUnit.NANOSECONDS.toMillis(term.shard().nanoTime() - nanos);
+    }
+
+    Caller owner() {
+        return channel.caller();
+    }
+
+    UsedObjects used() {
+        return used;
     }
 
     String client() {

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,6 +173,19 @@ public final class TransactionChannel {
         }
     }
 
+    /** Rolls back the open transactions whose earlier statements the check refuses. */
+    public void rollBackRefused(Function<TxRequest, @Nullable Failure> check) {
+        for (RunningTransaction transaction : List.copyOf(own.values())) {
+            Failure refusal =
+                    transaction.isOpen()
+                            ? check.apply(transaction.used().asRequest(term.metadata()))
+                            : null;
+            if (refusal != null) {
+                term.rollBack(transaction.id(), Ending.REVOKED, refusal);
+            }
+        }
+    }
+
     /** Ends the channel because the client has closed or lost it. */
     public void close() {
         end(
@@ -202,6 +216,10 @@ public final class TransactionChannel {
         own.clear();
         term.machine().close(number);
         term.closed(this);
+    }
+
+    long number() {
+        return number;
     }
 
     Caller caller() {

@@ -1,5 +1,6 @@
 package io.hadron.control.transaction;
 
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MetadataView;
@@ -45,6 +46,14 @@ public final class TransactionDesk {
                 .limit(LISTED)
                 .forEach(id -> list.addTransactions(info(id, LISTED_PARTICIPANTS)));
         return list.build();
+    }
+
+    /**
+     * Returns the caller whose open transaction or unused id {@link #settle} would end, or null. No
+     * transaction stays open beyond its term, so owners need no log.
+     */
+    public @Nullable Caller ownerOfOpen(long id) {
+        return term.ownerOfOpen(id);
     }
 
     /** Describes a transaction as it is now. */

@@ -1,5 +1,6 @@
 package io.hadron.control.transaction;
 
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
@@ -31,8 +32,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,6 +125,21 @@ final class TransactionTerm {
 
     void closed(TransactionChannel channel) {
         channels.remove(channel);
+    }
+
+    @Nullable Caller ownerOfOpen(long id) {
+        RunningTransaction transaction = running.get(id);
+        if (transaction != null) {
+            return transaction.isOpen() ? transaction.owner() : null;
+        }
+        OptionalLong holder = machine.leaseHolder(id);
+        return holder.isEmpty()
+                ? null
+                : channels.stream()
+                        .filter(channel -> channel.number() == holder.getAsLong())
+                        .findAny()
+                        .orElseThrow()
+                        .caller();
     }
 
     void begun(RunningTransaction transaction) {

@@ -73,6 +73,11 @@ public final class IdLeases {
         return unused(id) != null;
     }
 
+    OptionalLong channelOf(long unusedId) {
+        Lease lease = unused(unusedId);
+        return lease == null ? OptionalLong.empty() : OptionalLong.of(lease.channel());
+    }
+
     /** Uses an id for a new transaction. Returns false if the channel may not. */
     boolean use(long channel, long id) {
         Lease lease = unused(id);

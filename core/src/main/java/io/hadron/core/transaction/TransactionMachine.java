@@ -85,6 +85,11 @@ public final class TransactionMachine {
         }
     }
 
+    /** Returns the channel that may still begin a transaction with this id. */
+    public OptionalLong leaseHolder(long id) {
+        return leases.channelOf(id);
+    }
+
     /** Ends the leases of a channel. */
     public void close(long channel) {
         leases.close(channel);
