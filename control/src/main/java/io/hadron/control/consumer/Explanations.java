@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Explanations(ConsumerController controller, GroupInfo group) {
     private static final int NAMED_KEYS = 3;
 
-    public void explain(long offset, Reply<ExplainResponse> reply) {
+    public void explain(long offset, boolean withKey, Reply<ExplainResponse> reply) {
         OffsetFate fate = fateOf(offset);
         StreamController partition = controller.partition();
         if (fate == null) {
@@ -32,7 +32,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
             return;
         }
         ExplainResponse plain = describe(fate, group, partition, offset);
-        if (fate instanceof OffsetFate.BehindKey behind) {
+        if (withKey && fate instanceof OffsetFate.BehindKey behind) {
             String first = stateOf(behind.first());
             RecordLookup.find(
                     partition,

@@ -225,15 +225,14 @@ class SecondProtocolTest {
                         TxOpenRequest.newBuilder().setGroup(controller).build());
 
         deny(Right.CONSUME);
-        assertThat(reader.failure.join().getMessage()).endsWith("CONSUME");
+        assertThat(reader.failure.join().getMessage()).contains("right consume");
         deny(Right.STAGES);
-        assertThat(worker.failure.join().getMessage()).endsWith("STAGES");
+        assertThat(worker.failure.join().getMessage()).contains("right stages");
         deny(Right.TOPICS_LISTEN);
-        assertThat(listener.failure.join().getMessage()).endsWith("TOPICS_LISTEN");
+        assertThat(listener.failure.join().getMessage()).contains("right topicsListen");
         deny(Right.VIEW);
-        assertThat(watch.failure.join().getMessage()).endsWith("VIEW");
-        assertThat(transactions.failure.join().getCode())
-                .isEqualTo(ErrorCode.UNKNOWN_PARTITION.number());
+        assertThat(watch.failure.join().getMessage()).contains("right view");
+        assertRefused(transactions);
     }
 
     private void deny(Right denied) {
@@ -241,7 +240,7 @@ class SecondProtocolTest {
     }
 
     private static void assertRefused(Heard<?, ?> heard) {
-        assertThat(heard.failure.join().getCode()).isEqualTo(ErrorCode.UNAUTHORIZED.number());
+        assertThat(heard.failure.join().getCode()).isEqualTo(ErrorCode.FORBIDDEN.number());
     }
 
     /** Returns the first partition of a stream, once the node has started all its drivers. */

@@ -1,5 +1,6 @@
 package io.hadron.server.api;
 
+import io.hadron.core.model.Kind;
 import io.hadron.proto.wire.AuditRequest;
 import io.hadron.proto.wire.AuditResponse;
 import io.hadron.proto.wire.BacklogRequest;
@@ -73,7 +74,7 @@ public final class AdminOperations {
                     ChangeRequest.parser(),
                     SchemaRequests::documents,
                     SchemaRequests.Documents::needs,
-                    (node, call) -> node.schema.plan(call.request()));
+                    (node, call) -> call.shown().of(node.schema.plan(call.request())));
 
     public static final Unary<ChangeRequest, ChangeResponse> APPLY =
             TABLE.blocking(
@@ -81,7 +82,7 @@ public final class AdminOperations {
                     ChangeRequest.parser(),
                     SchemaRequests::documents,
                     SchemaRequests.Documents::needs,
-                    (node, call) -> node.schema.apply(call.request()));
+                    (node, call) -> node.changes.apply(call));
 
     public static final Unary<ChangeRequest, ChangeResponse> LINT =
             TABLE.blocking(
@@ -96,13 +97,20 @@ public final class AdminOperations {
                     DeleteRequest.parser(),
                     SchemaRequests::deletion,
                     changes -> Needs.each(changes.deletes(), Needs::change),
-                    (node, call) -> node.schema.commit(call.request()));
+                    (node, call) -> node.changes.delete(call));
 
     public static final Unary<GetRequest, GetResponse> GET =
             TABLE.blocking(
                     "GET",
                     GetRequest.parser(),
-                    _ -> Needs.FILTERED_LIST,
+                    request ->
+                            Kind.of(request.getKind())
+                                    .map(kind ->
+                                            Needs.search(
+                                                    kind,
+                                                    request.getNamespace(),
+                                                    request.getName()))
+                                    .orElse(Needs.FILTERED_LIST),
                     (node, call) -> node.schema.get(call.request(), call.guard()));
 
     public static final Unary<DescribeRequest, DescribeResponse> DESCRIBE =
@@ -111,7 +119,7 @@ public final class AdminOperations {
                     DescribeRequest.parser(),
                     request -> SchemaRequests.ref(request.getObject()),
                     ref -> Needs.object(Right.VIEW, ref),
-                    (node, call) -> node.schema.describe(call.request()));
+                    (node, call) -> call.shown().of(node.schema.describe(call.request())));
 
     public static final Unary<BacklogRequest, BacklogResponse> BACKLOG =
             TABLE.blocking(
@@ -125,7 +133,7 @@ public final class AdminOperations {
                     "TRIM",
                     TrimRequest.parser(),
                     request -> Needs.partition(Right.MANAGE, request.getGroup()),
-                    (node, call) -> node.groups.trim(call.request()));
+                    (node, call) -> call.shown().of(node.groups.trim(call.request())));
 
     // ------------------------------------------------------------------ consumer groups
 
@@ -134,35 +142,36 @@ public final class AdminOperations {
                     "GROUP_LIST",
                     GroupListRequest.parser(),
                     _ -> Needs.FILTERED_LIST,
-                    (node, call) -> node.groups.list(call.request(), call.guard()));
+                    (node, call) ->
+                            call.shown().of(node.groups.list(call.request(), call.guard())));
 
     public static final Unary<GroupRequest, GroupListResponse> GROUP_DESCRIBE =
             TABLE.blocking(
                     "GROUP_DESCRIBE",
                     GroupRequest.parser(),
                     request -> Needs.group(Right.VIEW, request.getNamespace(), request.getName()),
-                    (node, call) -> node.groups.describe(call.request()));
+                    (node, call) -> call.shown().of(node.groups.describe(call.request())));
 
     public static final Unary<GroupRequest, GroupListResponse> GROUP_PAUSE =
             TABLE.blocking(
                     "GROUP_PAUSE",
                     GroupRequest.parser(),
                     AdminOperations::pausing,
-                    (node, call) -> node.groups.pause(call.request()));
+                    (node, call) -> call.shown().of(node.groups.pause(call.request())));
 
     public static final Unary<GroupRequest, GroupListResponse> GROUP_RESUME =
             TABLE.blocking(
                     "GROUP_RESUME",
                     GroupRequest.parser(),
                     AdminOperations::pausing,
-                    (node, call) -> node.groups.resume(call.request()));
+                    (node, call) -> call.shown().of(node.groups.resume(call.request())));
 
     public static final Unary<GroupSeekRequest, GroupListResponse> GROUP_SEEK =
             TABLE.blocking(
                     "GROUP_SEEK",
                     GroupSeekRequest.parser(),
                     request -> Needs.group(Right.MANAGE, request.getNamespace(), request.getName()),
-                    (node, call) -> node.groups.seek(call.request()));
+                    (node, call) -> call.shown().of(node.groups.seek(call.request())));
 
     public static final Unary<DelayedRequest, DelayedResponse> GROUP_DELAYED =
             TABLE.blocking(
@@ -189,7 +198,7 @@ public final class AdminOperations {
                     request ->
                             Needs.groupAt(
                                     Right.VIEW, request.getGroup(), request.getConsumerGroup()),
-                    (node, call) -> node.groups.explain(call.request()));
+                    (node, call) -> node.groups.explain(call.request(), call.shown()));
 
     // ------------------------------------------------------------------ transactions
 
@@ -220,7 +229,8 @@ public final class AdminOperations {
             TABLE.blocking(
                     "PIPELINE_FIND",
                     PipelineFindRequest.parser(),
-                    _ -> Needs.FILTERED_LIST,
+                    request ->
+                            Needs.search(Kind.PIPELINE, request.getNamespace(), request.getName()),
                     (node, call) -> node.pipelines.find(call.request(), call.guard()));
 
     public static final Unary<PipelineAt, PipelineFigures> PIPELINE_FIGURES =
@@ -235,7 +245,7 @@ public final class AdminOperations {
                     "PIPELINE_INSTANCES",
                     InstancesRequest.parser(),
                     AdminOperations::searching,
-                    (node, call) -> node.pipelines.instances(call.request(), call.reply()));
+                    (node, call) -> node.pipelines.instances(call));
 
     public static final Unary<PipelineOrderRequest, PipelineOrderResponse> PIPELINE_ORDER =
             TABLE.atOnce(

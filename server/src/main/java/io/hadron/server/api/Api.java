@@ -6,11 +6,13 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.raft.ClusterController;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
+import io.hadron.server.api.access.RolePolicy;
 import io.hadron.server.api.access.WouldRefuse;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +36,16 @@ public final class Api {
     /** The most blocking operations that run at a time. */
     static final int MAX_WAITING = 256;
 
+    /** True in the mode {@code mixed}: a missing right is recorded, and the request runs. */
+    final boolean onlyReports;
+
     final Handlers handlers;
     final Semaphore waiting = new Semaphore(MAX_WAITING);
     private final Set<ApiConnection> connections = ConcurrentHashMap.newKeySet();
     private final WouldRefuse wouldRefuse = new WouldRefuse(System::currentTimeMillis);
-    private volatile Policy policy = Policy.OPEN;
+    private final AtomicReference<Policy> checked = new AtomicReference<>(Policy.OPEN);
+    private final Semaphore nextCheck = new Semaphore(1);
+    private volatile Supplier<Policy> policy;
     private volatile @Nullable Failure suspension;
 
     /**
@@ -66,6 +74,10 @@ public final class Api {
             ServingWatch watch,
             TrafficObserver traffic) {
         handlers = new Handlers(config, node, metadata, partitions, watch, traffic);
+        SecurityMode mode = config.security().mode();
+        onlyReports = mode == SecurityMode.MIXED;
+        policy = mode == SecurityMode.OPEN ? () -> Policy.OPEN : RolePolicy.following(metadata);
+        watch.onChange(this::metadataChanged);
         watch.onChange(handlers.watches::changed);
         node.cluster().whenAlone(handlers.watches::sendAway);
     }
@@ -86,13 +98,15 @@ public final class Api {
     public ApiConnection connect(Caller caller) {
         ApiConnection connection = new ApiConnection(this, caller);
         connections.add(connection);
-        connection.checkAgain(); // a new policy may have missed the connection
         return connection;
     }
 
-    /** Replaces the policy, and ends the open channels that the new one refuses. */
+    /**
+     * Replaces the policy of the roles for good, and ends the open channels that the new one
+     * refuses.
+     */
     public void enforce(Policy next) {
-        policy = next;
+        policy = () -> next;
         connections.forEach(ApiConnection::checkAgain);
     }
 
@@ -107,8 +121,10 @@ public final class Api {
 
     /** Checks a request that is no operation, such as one on the admin port. */
     public boolean allows(Caller caller, Needs needs) {
-        return new Guard(caller, policy, handlers.metadata, _ -> Needs.EVERY_CALLER).refusal(needs)
-                == null;
+        return onlyReports
+                || new Guard(caller, policy(), handlers.metadata, _ -> Needs.EVERY_CALLER)
+                                .refusal(needs)
+                        == null;
     }
 
     public List<ApiConnection> connections() {
@@ -124,7 +140,22 @@ public final class Api {
     }
 
     Policy policy() {
-        return policy;
+        return policy.get();
+    }
+
+    /**
+     * Requests find a new policy by themselves. Channels need a check; at most one waits its turn.
+     */
+    private void metadataChanged() {
+        Policy now = policy();
+        if (!checked.getAndSet(now).equals(now) && nextCheck.tryAcquire()) {
+            handlers.virtualThreads.execute(this::checkChannels);
+        }
+    }
+
+    private synchronized void checkChannels() {
+        nextCheck.release();
+        connections.forEach(ApiConnection::checkAgain);
     }
 
     void closed(ApiConnection connection) {

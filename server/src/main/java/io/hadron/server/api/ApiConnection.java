@@ -27,32 +27,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApiConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiConnection.class);
-    private static final Needs DURING_SUSPENSION =
-            Needs.cluster(Right.CLUSTER_OPERATE).or(Needs.cluster(Right.NODE));
-
     private final Api api;
     final Channels channels = new Channels();
-    private volatile Caller caller;
-    private volatile Guard guard;
+    final Checkpoint checkpoint;
     private boolean closed;
 
     ApiConnection(Api api, Caller caller) {
         this.api = api;
-        this.caller = caller;
-        this.guard = newGuard();
-    }
-
-    private Guard newGuard() {
-        return new Guard(caller, api.policy(), api.handlers.metadata, channels::needsOf);
+        this.checkpoint = new Checkpoint(api, caller, channels);
     }
 
     public Caller caller() {
-        return caller;
+        return checkpoint.caller();
     }
 
     /** Replaces the caller's identity, and ends the channels that the new one may not have. */
     public synchronized void identify(Identity identity) {
-        caller = caller.as(identity);
+        checkpoint.identify(identity);
         checkAgain();
     }
 
@@ -60,11 +51,11 @@ public final class ApiConnection implements AutoCloseable {
     public <Q extends MessageLite, A extends MessageLite> void call(
             Unary<Q, A> operation, Input<Q> input, Reply<A> reply) {
         if (operation.mode != Mode.BLOCKING) {
-            run(operation, input, reply);
+            run(operation, operation.steps, input, reply);
         } else if (api.waiting.tryAcquire()) {
             api.handlers.virtualThreads.execute(() -> {
                 try {
-                    run(operation, input, reply);
+                    run(operation, operation.steps, input, reply);
                 } finally {
                     api.waiting.release();
                 }
@@ -78,11 +69,22 @@ public final class ApiConnection implements AutoCloseable {
         }
     }
 
-    private <Q extends MessageLite, A extends MessageLite> void run(
-            Unary<Q, A> operation, Input<Q> input, Reply<A> reply) {
+    private <Q extends MessageLite, R, A extends MessageLite> void run(
+            Unary<Q, A> operation, Steps<Q, R, A> steps, Input<Q> input, Reply<A> client) {
+        Reply<A> reply = client;
         boolean takenOver = false;
         try {
-            checkAndHandle(operation.steps, input, reply);
+            R request = steps.reading().of(input.message());
+            Needs needs = steps.needs().apply(request);
+            if (operation.mode == Mode.BLOCKING) {
+                checkpoint.catchUpFor(needs);
+            }
+            // Read before the check, so that a handler never takes a later guard for the checking
+            // one.
+            Guard guard = checkpoint.guard();
+            checkpoint.require(operation.name(), request, needs);
+            reply = api.handlers.door.watch(guard.caller(), operation, request, needs, client);
+            steps.handler().handle(api.handlers, new Call<>(this, guard, request, input, reply));
             takenOver = operation.mode == Mode.TAKING_OVER;
         } catch (RequestFailure e) {
             reply.fail(e.failure());
@@ -102,13 +104,6 @@ public final class ApiConnection implements AutoCloseable {
         }
     }
 
-    private <Q, R, A> void checkAndHandle(Steps<Q, R, A> steps, Input<Q> input, Reply<A> reply)
-            throws RequestFailure, InterruptedException {
-        R request = steps.reading().of(input.message());
-        require(steps.needs().apply(request));
-        steps.handler().handle(api.handlers, new Call<>(this, guard, request, input, reply));
-    }
-
     /**
      * Opens a channel. Takes over the input.
      *
@@ -122,9 +117,12 @@ public final class ApiConnection implements AutoCloseable {
             }
             Q request = input.message();
             Needs needs = operation.needs.apply(request);
-            require(needs);
+            checkpoint.require(operation.name(), request, needs);
+            api.handlers.door.opened(caller(), operation, request, needs);
             operation.handler.open(
-                    api.handlers, request, new ClientChannel<>(channels, channel, needs, feed));
+                    api.handlers,
+                    request,
+                    new ClientChannel<>(channels, channel, operation.name(), needs, feed));
         } catch (RequestFailure e) {
             feed.end(e.failure());
         } catch (RuntimeException e) {
@@ -134,22 +132,8 @@ public final class ApiConnection implements AutoCloseable {
         }
     }
 
-    private void require(Needs needs) throws RequestFailure {
-        Failure refusal = refusal(needs);
-        if (refusal != null) {
-            throw new RequestFailure(refusal);
-        }
-    }
-
-    private @Nullable Failure refusal(Needs needs) {
-        Failure suspension = api.suspension();
-        return suspension != null && guard.refusal(DURING_SUSPENSION) != null
-                ? suspension
-                : guard.refusal(needs);
-    }
-
     private Failure defect(Operation<?> operation, RuntimeException e) {
-        LOG.error("request {} of {} met a defect", operation.name(), caller.address(), e);
+        LOG.error("request {} of {} met a defect", operation.name(), caller().address(), e);
         return Failures.of(ErrorCode.INTERNAL, operation.name() + ": " + e);
     }
 
@@ -158,7 +142,11 @@ public final class ApiConnection implements AutoCloseable {
      * the refusal, or null.
      */
     public @Nullable Failure judgeLarge(long controlGroup, int batchBytes) {
-        Failure refusal = guard.refusal(Needs.partition(Right.PUBLISH, controlGroup));
+        Failure refusal =
+                checkpoint.refusal(
+                        DataOperations.PRODUCE.name(),
+                        null,
+                        Needs.partition(Right.PUBLISH, controlGroup));
         return refusal != null
                 ? refusal
                 : api.handlers.produce.judgeLarge(controlGroup, batchBytes);
@@ -187,11 +175,11 @@ public final class ApiConnection implements AutoCloseable {
     }
 
     /**
-     * Adopts the current policy. The lock keeps a channel from opening under the old one meanwhile.
+     * Holds the channels against the current policy. The lock keeps a channel from opening under
+     * the old one meanwhile.
      */
     synchronized void checkAgain() {
-        guard = newGuard();
-        channels.endRefused(this::refusal);
+        channels.checkAgain(checkpoint);
     }
 
     /** Closes all channels, because the client is gone. */

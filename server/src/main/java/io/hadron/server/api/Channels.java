@@ -5,7 +5,6 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The open channels of one connection. Thread-safe. */
@@ -26,6 +25,9 @@ final class Channels {
          * @param then runs after the last push
          */
         void close(boolean lost, Runnable then);
+
+        /** The rights may have changed, and the channel stays open. */
+        default void checkAgain(Checkpoint checkpoint) {}
     }
 
     boolean isFull() {
@@ -59,11 +61,14 @@ final class Channels {
         return open == null ? Needs.EVERY_CALLER : open.channel.needs();
     }
 
-    /** Ends the channels whose needs the check refuses. */
-    void endRefused(Function<Needs, @Nullable Failure> check) {
+    /** Ends the channels whose needs the caller no longer meets. */
+    void checkAgain(Checkpoint checkpoint) {
         byId.forEach((id, open) -> {
-            Failure refusal = check.apply(open.channel.needs());
-            if (refusal != null && byId.remove(id, open)) {
+            Failure refusal =
+                    checkpoint.refusal(open.channel.operation(), null, open.channel.needs());
+            if (refusal == null) {
+                open.source.checkAgain(checkpoint);
+            } else if (byId.remove(id, open)) {
                 open.source.close(true, () -> open.channel.end(refusal));
             }
         });

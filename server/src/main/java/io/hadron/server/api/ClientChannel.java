@@ -16,19 +16,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class ClientChannel<A, P> implements Feed<A, P> {
     private final Channels channels;
     private final long id;
+    private final String operation;
     private final Needs needs;
     private final Feed<A, P> feed;
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    ClientChannel(Channels channels, long id, Needs needs, Feed<A, P> feed) {
+    ClientChannel(Channels channels, long id, String operation, Needs needs, Feed<A, P> feed) {
         this.channels = channels;
         this.id = id;
+        this.operation = operation;
         this.needs = needs;
         this.feed = feed;
     }
 
     long id() {
         return id;
+    }
+
+    String operation() {
+        return operation;
     }
 
     Needs needs() {

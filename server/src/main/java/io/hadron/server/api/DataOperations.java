@@ -44,7 +44,6 @@ import io.hadron.server.api.Operation.Streaming;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.api.access.Target;
 
 /**
  * The operations of applications. A row has a name, a parser, the needs of a request, and a
@@ -52,6 +51,8 @@ import io.hadron.server.api.access.Target;
  */
 public final class DataOperations {
     static final Table TABLE = new Table();
+
+    private static final Needs CALLER_OR_NODE = Needs.EVERY_CALLER.or(Needs.cluster(Right.NODE));
 
     // ------------------------------------------------------------------ streams
 
@@ -95,8 +96,8 @@ public final class DataOperations {
             TABLE.atOnce(
                     "FETCH",
                     FetchRequest.parser(),
-                    request -> Needs.partition(Right.CONSUME, request.getGroup()),
-                    (node, call) -> node.read.fetch(call.request(), call.reply()));
+                    DataOperations::fetching,
+                    DataOperations::fetch);
 
     public static final Streaming<ReadOpenRequest, ReadOpened, ReadPush> READ_OPEN =
             TABLE.streaming(
@@ -152,12 +153,17 @@ public final class DataOperations {
                     Needs.OfStatements::new,
                     (node, call) -> node.transact.statements(call));
 
+    /** Only the controller knows the owner of a transaction, so the handler checks it. */
     public static final Unary<TxQuestion, TxInfo> TX_STATUS =
             TABLE.blocking(
                     "TX_STATUS",
                     TxQuestion.parser(),
-                    DataOperations::ending,
-                    (node, call) -> node.transactions.status(call.request()));
+                    request -> Needs.partition(Right.VIEW, request.getGroup()),
+                    (node, call) ->
+                            call.shown()
+                                    .of(
+                                            node.transactions.status(
+                                                    call.request(), call.checkpoint())));
 
     // ------------------------------------------------------------------ stages
 
@@ -168,7 +174,7 @@ public final class DataOperations {
                     DataOperations::working,
                     (node, request, channel) -> node.pipelines.open(request, channel));
 
-    /** Checks the stage again, since a new revision may have other outputs. */
+    /** A report writes outputs, so it must not use the moment before a refused channel ends. */
     public static final Unary<TaskReportRequest, TaskReportResponse> STAGE_REPORT =
             TABLE.atOnce(
                     "STAGE_REPORT",
@@ -204,7 +210,7 @@ public final class DataOperations {
             TABLE.atOnce(
                     "TOPIC_REPLY",
                     TopicReplyRequest.parser(),
-                    _ -> Needs.EVERY_CALLER,
+                    _ -> CALLER_OR_NODE,
                     (node, call) -> node.topics.reply(call));
 
     private DataOperations() {}
@@ -221,11 +227,15 @@ public final class DataOperations {
                 .and(new Needs.OnGroupAt(Right.GROUPS, at, request.getConsumerGroup()));
     }
 
-    /** Asking for the outcome rolls an open transaction back. */
-    private static Needs ending(TxQuestion question) {
-        Needs own = new Needs.On(Right.EVERY_CALLER, new Target.Transaction(question.getId()));
-        return Needs.partition(Right.VIEW, question.getGroup())
-                .and(own.or(Needs.cluster(Right.CLUSTER_OPERATE)));
+    private static Needs fetching(FetchRequest request) {
+        return Needs.partition(Right.CONSUME, request.getGroup());
+    }
+
+    private static void fetch(Handlers node, Call<FetchRequest, FetchResponse> call)
+            throws RequestFailure {
+        Needs needs = fetching(call.request());
+        node.read.fetch(
+                call.request(), call.checkpoint().atAnswer(FETCH.name(), needs, call.reply()));
     }
 
     private static Needs working(StageOpenRequest request) {
@@ -235,7 +245,7 @@ public final class DataOperations {
 
     private static Needs sending(TopicPublishRequest request) {
         return request.getTopicsCount() == 0
-                ? Needs.EVERY_CALLER
+                ? CALLER_OR_NODE
                 : new Needs.OnTopics(request.getTopicsList());
     }
 

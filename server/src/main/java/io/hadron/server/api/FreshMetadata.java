@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FreshMetadata {
     private static final long TIMEOUT_MS = 5_000;
+    private static final long CATCH_UP_MS = 1_000;
 
     private final Supplier<@Nullable ClusterController> controller;
 
@@ -24,12 +25,25 @@ final class FreshMetadata {
     }
 
     MetadataView fresh() throws RequestFailure, InterruptedException {
+        return fresh(TIMEOUT_MS);
+    }
+
+    /** Brings this node's metadata up to date, if that takes only a moment. */
+    void catchUp() throws InterruptedException {
+        try {
+            fresh(CATCH_UP_MS);
+        } catch (RequestFailure e) {
+            // The caller goes on with the metadata at hand.
+        }
+    }
+
+    private MetadataView fresh(long timeoutMs) throws RequestFailure, InterruptedException {
         ClusterController known = controller.get();
         if (known == null) {
             throw new RequestFailure(ErrorCode.NOT_READY, "the cluster controller is starting");
         }
         try {
-            return known.fresh().toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            return known.fresh().toCompletableFuture().get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new RequestFailure(
                     ErrorCode.CONTROLLER_UNAVAILABLE, "the cluster controller has no leader now");

@@ -33,6 +33,7 @@ import io.hadron.proto.wire.Start;
 import io.hadron.proto.wire.TrimRequest;
 import io.hadron.proto.wire.TrimResponse;
 import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.access.Redaction;
 import io.hadron.server.cluster.ClusterSight;
 import java.util.Map;
 import java.util.Queue;
@@ -125,11 +126,13 @@ final class GroupAnswers {
         return (consumers, reply) -> GroupOperations.change(consumers, input, reply);
     }
 
-    ExplainResponse explain(ExplainRequest request) throws RequestFailure, InterruptedException {
+    ExplainResponse explain(ExplainRequest request, Redaction shown)
+            throws RequestFailure, InterruptedException {
         Part part = part(request.getGroup(), request.getConsumerGroup());
+        boolean withKey = shown.showsContents(request.getGroup());
         return part.ask(reply ->
                 new Explanations(part.consumers(), part.group())
-                        .explain(request.getOffset(), reply));
+                        .explain(request.getOffset(), withKey, reply));
     }
 
     DelayedResponse delayed(DelayedRequest request) throws RequestFailure, InterruptedException {

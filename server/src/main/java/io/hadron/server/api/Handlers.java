@@ -19,7 +19,7 @@ final class Handlers {
     final Executor virtualThreads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
     final Supplier<MetadataView> metadata;
-    private final FreshMetadata fresh;
+    final FreshMetadata fresh;
     final AuditQueue audit = new AuditQueue();
     final DoorAudit door;
     final ProduceRequests produce;
@@ -32,6 +32,7 @@ final class Handlers {
     final MetadataWatches watches;
     final ClusterAnswers cluster;
     final SchemaAnswers schema;
+    final ChangeAnswers changes;
     final GroupAnswers groups;
     final ProducerIds producerIds;
     final StatusAnswers status;
@@ -71,11 +72,11 @@ final class Handlers {
                 new SchemaAnswers(
                         metadata,
                         new RecordSizes(config.limits()),
-                        commands,
                         watch,
                         new PartitionAnswers(
                                 () -> metadata.get().without(node.cluster().missing()), partitions),
                         groups);
+        this.changes = new ChangeAnswers(schema, commands, fresh, new CheckedChanges());
         this.producerIds = new ProducerIds(commands);
         this.status = new StatusAnswers(node);
         this.nodes = new NodeAnswers(node, commands, fresh, status);

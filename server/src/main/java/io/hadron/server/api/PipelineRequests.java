@@ -208,18 +208,20 @@ final class PipelineRequests {
         ask(at, reply, operations -> operations.figures(at, reply));
     }
 
-    void instances(InstancesRequest request, Reply<InstancesResponse> reply) throws RequestFailure {
+    void instances(Call<InstancesRequest, InstancesResponse> call) throws RequestFailure {
+        InstancesRequest request = call.request();
+        long input = request.getAt().getGroup();
+        Reply<InstancesResponse> reply =
+                Reply.of(
+                        rows -> call.reply().answer(call.shown().of(rows, input)),
+                        call.reply()::fail);
         ask(request.getAt(), reply, operations -> operations.instances(request, reply));
     }
 
     void order(Call<PipelineOrderRequest, PipelineOrderResponse> call) throws RequestFailure {
         PipelineOrderRequest request = call.request();
         Reply<PipelineOrderResponse> reply = call.reply();
-        String address = call.caller().address();
-        String who =
-                call.caller().name()
-                        + " at "
-                        + address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        String who = call.caller().name() + " at " + call.caller().host();
         ask(request.getAt(), reply, operations -> operations.order(request, who, reply));
     }
 

@@ -41,7 +41,6 @@ import java.util.stream.Stream;
 final class SchemaAnswers {
     private final Supplier<MetadataView> metadata;
     private final RecordSizes sizes;
-    private final Commands commands;
     private final ServingWatch serving;
     private final PartitionAnswers partitions;
     private final GroupAnswers groups;
@@ -49,13 +48,11 @@ final class SchemaAnswers {
     SchemaAnswers(
             Supplier<MetadataView> metadata,
             RecordSizes sizes,
-            Commands commands,
             ServingWatch serving,
             PartitionAnswers partitions,
             GroupAnswers groups) {
         this.metadata = metadata;
         this.sizes = sizes;
-        this.commands = commands;
         this.serving = serving;
         this.partitions = partitions;
         this.groups = groups;
@@ -94,7 +91,7 @@ final class SchemaAnswers {
     }
 
     /** Applies all documents or none. Waits a moment until new partitions serve. */
-    ChangeResponse apply(SchemaRequests.Documents documents)
+    ChangeResponse apply(SchemaRequests.Documents documents, CheckedChanges.Sender sender)
             throws RequestFailure, InterruptedException {
         ChangeRequest request = documents.request();
         DdlResult parsed = documents.parsed();
@@ -105,10 +102,11 @@ final class SchemaAnswers {
         if (!tooLarge.isEmpty()) {
             throw SchemaWire.rejected(tooLarge);
         }
-        return commit(SchemaRequests.changeSet(request, parsed));
+        return commit(SchemaRequests.changeSet(request, parsed), sender);
     }
 
-    ChangeResponse commit(ChangeSet changes) throws RequestFailure, InterruptedException {
+    ChangeResponse commit(ChangeSet changes, CheckedChanges.Sender sender)
+            throws RequestFailure, InterruptedException {
         MetadataView view = metadata.get();
         Plan plan = Planner.plan(view, changes);
         requireReadable(view, changes, plan);
@@ -123,7 +121,7 @@ final class SchemaAnswers {
                     Stream.concat(consequences.problems().stream(), plan.problems().stream())
                             .toList());
         }
-        MetadataOutcome outcome = commands.send(command);
+        MetadataOutcome outcome = sender.send(command);
         return switch (outcome) {
             case MetadataOutcome.ChangeSetApplied applied -> {
                 serving.await(

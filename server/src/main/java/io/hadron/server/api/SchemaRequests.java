@@ -12,6 +12,8 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ChangeRequest;
 import io.hadron.proto.wire.DeleteRequest;
 import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import io.hadron.server.api.access.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,10 +27,17 @@ final class SchemaRequests {
     record Documents(ChangeRequest request, DdlResult parsed) {
         /** Includes the objects of broken documents, since a plan looks them up too. */
         Needs needs() {
-            Needs sound = Needs.each(parsed.documents(), Needs.OfDocument::new);
-            return parsed.broken().isEmpty()
-                    ? sound
-                    : sound.and(Needs.each(parsed.broken(), Needs::change));
+            List<Needs> needs = new ArrayList<>();
+            parsed.documents().forEach(document -> needs.add(new Needs.OfDocument(document)));
+            parsed.broken().forEach(ref -> needs.add(Needs.change(ref)));
+            if (request.getTakeOver() || !request.getBranch().isEmpty()) {
+                // Both give even an unchanged object a new owner.
+                parsed.documents().forEach(document -> needs.add(Needs.change(document.ref())));
+            }
+            if (!request.getBranch().isEmpty()) {
+                needs.add(new Needs.On(Right.MANAGE, new Target.Branch(request.getBranch())));
+            }
+            return new Needs.All(needs);
         }
     }
 

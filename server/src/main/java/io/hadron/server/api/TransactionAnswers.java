@@ -1,5 +1,6 @@
 package io.hadron.server.api;
 
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.transaction.TransactionController;
@@ -11,11 +12,15 @@ import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
+import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TxInfo;
 import io.hadron.proto.wire.TxListRequest;
 import io.hadron.proto.wire.TxListResponse;
 import io.hadron.proto.wire.TxPrepareResponse;
 import io.hadron.proto.wire.TxQuestion;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import io.hadron.server.api.access.Target;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -69,12 +74,37 @@ record TransactionAnswers(
         return ask(controllerOf(question), (desk, reply) -> desk.describe(question.getId(), reply));
     }
 
-    TxInfo status(TxQuestion question) throws RequestFailure, InterruptedException {
-        return settle(question, "its outcome was asked for while it was open");
+    /**
+     * Asking for the outcome rolls an open transaction back, so it is for its owner and operators.
+     */
+    TxInfo status(TxQuestion question, Checkpoint checkpoint)
+            throws RequestFailure, InterruptedException {
+        long id = question.getId();
+        Needs foreign = new Needs.On(Right.CLUSTER_OPERATE, new Target.Transaction(id));
+        String asker = checkpoint.caller().identity().id();
+        return ask(
+                controllerOf(question),
+                (desk, reply) -> {
+                    Caller owner = desk.ownerOfOpen(id);
+                    Failure refusal =
+                            owner == null || owner.identity().id().equals(asker)
+                                    ? null
+                                    : checkpoint.refusal(
+                                            DataOperations.TX_STATUS.name(), question, foreign);
+                    if (refusal == null) {
+                        desk.settle(id, "its outcome was asked for while it was open", reply);
+                    } else {
+                        reply.fail(refusal);
+                    }
+                });
     }
 
     TxInfo abort(TxQuestion question) throws RequestFailure, InterruptedException {
-        TxInfo info = settle(question, "an operator aborted it");
+        TxInfo info =
+                ask(
+                        controllerOf(question),
+                        (desk, reply) ->
+                                desk.settle(question.getId(), "an operator aborted it", reply));
         if (info.getState() != TxInfo.State.ROLLED_BACK) {
             throw new RequestFailure(
                     Failures.builder(
@@ -89,12 +119,6 @@ record TransactionAnswers(
                             .build());
         }
         return info;
-    }
-
-    private TxInfo settle(TxQuestion question, String why)
-            throws RequestFailure, InterruptedException {
-        return ask(
-                controllerOf(question), (desk, reply) -> desk.settle(question.getId(), why, reply));
     }
 
     private TransactionController controllerOf(TxQuestion question) throws RequestFailure {

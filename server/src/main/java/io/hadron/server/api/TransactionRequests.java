@@ -17,6 +17,8 @@ import io.hadron.proto.wire.TxLeaseRequest;
 import io.hadron.proto.wire.TxOpenRequest;
 import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.TxResponse;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.access.Needs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,6 +46,9 @@ final class TransactionRequests {
         /** Null if the controller has refused the channel. Shard thread only. */
         private @Nullable TransactionChannel channel;
 
+        /** The guard that has allowed all statements so far. Shard thread only. */
+        private @Nullable Guard checkedBy;
+
         private OpenChannel(Shard shard) {
             this.shard = shard;
         }
@@ -59,6 +64,21 @@ final class TransactionRequests {
                 }
                 then.run();
             });
+        }
+
+        @Override
+        public void checkAgain(Checkpoint checkpoint) {
+            shard.execute(() -> checkEarlier(checkpoint.guard(), checkpoint));
+        }
+
+        /** A commit names no stream, and must not complete the use of a right that is gone. */
+        private void checkEarlier(Guard guard, Checkpoint checkpoint) {
+            if (channel != null && !guard.equals(checkedBy)) {
+                checkedBy = guard;
+                channel.rollBackRefused(used ->
+                        checkpoint.refusal(
+                                DataOperations.TX.name(), null, new Needs.OfStatements(used)));
+            }
         }
 
         /** Runs the action on the shard, or the other one if the channel was refused. */
@@ -105,6 +125,7 @@ final class TransactionRequests {
                 };
         open.use(
                 channel -> {
+                    open.checkEarlier(call.guard(), call.checkpoint());
                     channel.handle(new TransactionCall(header, batches, call.reply(), release));
                     release.run();
                 },

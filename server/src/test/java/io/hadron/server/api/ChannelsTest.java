@@ -2,10 +2,8 @@ package io.hadron.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
-import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.session.RecordingFeed;
 import org.junit.jupiter.api.Test;
@@ -21,19 +19,16 @@ class ChannelsTest {
         open(successor);
 
         closed.end(Failure.getDefaultInstance());
-        channels.endRefused(
-                new Guard(
-                                successor.caller(),
-                                (_, _, _) -> false,
-                                MetadataState::genesis,
-                                channels::needsOf)
-                        ::refusal);
+        Api api = Shop.api();
+        api.enforce((_, _, _) -> false);
+        channels.checkAgain(new Checkpoint(api, successor.caller(), channels));
 
         assertThat(successor.ended).isDone();
     }
 
     private ClientChannel<?, ?> open(RecordingFeed<?, ?> feed) throws RequestFailure {
-        ClientChannel<?, ?> channel = new ClientChannel<>(channels, 1, Needs.EVERY_CALLER, feed);
+        ClientChannel<?, ?> channel =
+                new ClientChannel<>(channels, 1, "TEST", Needs.EVERY_CALLER, feed);
         channel.attach(
                 new Channels.Source() {
                     @Override

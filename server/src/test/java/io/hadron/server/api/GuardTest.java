@@ -15,7 +15,6 @@ import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
 import io.hadron.server.session.RecordingFeed;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +38,7 @@ class GuardTest {
 
     @Test
     void onlyTheFirstBatchOfAPartitionPaysForASearch() {
-        Guard guard = guard(Policy.OPEN);
+        Guard guard = guard((_, _, _) -> true);
         Needs statements =
                 new Needs.OfStatements(
                         TxRequest.newBuilder()
@@ -89,25 +88,18 @@ class GuardTest {
         state = MetadataState.genesis();
 
         assertThat(hidden).isEqualTo(guard.refusal(PUBLISH));
-        assertThat(visible).extracting(Failure::getCode).isEqualTo(ErrorCode.UNAUTHORIZED.number());
+        assertThat(visible).extracting(Failure::getCode).isEqualTo(ErrorCode.FORBIDDEN.number());
     }
 
     @Test
-    void aStageIsCheckedAgainWhenItsOutputsChange() {
-        List<Target> asked = new ArrayList<>();
-        Guard guard = guard((_, _, target) -> asked.add(target));
-        Needs stage = new Needs.OnStage(Shop.id(Kind.PIPELINE, "fulfil"), "reserve");
-        assertThat(guard.refusal(stage.and(stage))).isNull();
+    void aCallerThatLosesAllRightsOnItsPartitionGetsAFinalAnswer() {
+        Guard before = guard((_, _, _) -> true);
+        assertThat(before.refusal(PUBLISH)).isNull();
 
-        state =
-                Shop.apply(
-                        state,
-                        "{kind: Pipeline, metadata: {name: fulfil}, spec: {input: orders,"
-                                + " stages: [{name: reserve, outputs: [{name: held, stream: dead}]}]}}");
-        assertThat(guard.refusal(stage)).isNull();
+        Guard after = before.with(before.caller(), (_, _, _) -> false);
 
-        assertThat(asked)
-                .extracting(target -> ((Target.Stage) target).outputs().toString())
-                .containsExactly("[shop/stock]", "[shop/dead]");
+        assertThat(after.refusal(PUBLISH))
+                .extracting(Failure::getCode)
+                .isEqualTo(ErrorCode.FORBIDDEN.number());
     }
 }

@@ -87,6 +87,6 @@ class MetadataWatchesTest {
             throws RequestFailure {
         watches.watch(
                 WatchRequest.newBuilder().setStream(STREAM).build(),
-                new ClientChannel<>(new Channels(), 1, Needs.EVERY_CALLER, feed));
+                new ClientChannel<>(new Channels(), 1, "TEST", Needs.EVERY_CALLER, feed));
     }
 }

@@ -106,8 +106,8 @@ class NeedsTest {
         return switch (target) {
             case Target.Cluster _ -> "";
             case Target.Named named -> named.kind() + "/" + named.namespace() + "/" + named.name();
-            case Target.Stage stage ->
-                    stage.pipeline() + "/" + stage.name() + " to " + stage.outputs();
+            case Target.Stage stage -> stage.pipeline() + "/" + stage.name();
+            case Target.Branch branch -> "branch " + branch.name();
             case Target.Topic topic -> topic.pattern();
             case Target.Transaction transaction -> "transaction " + transaction.id();
             case Target.Unknown unknown -> "unknown " + unknown.id();

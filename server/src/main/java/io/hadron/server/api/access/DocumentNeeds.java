@@ -9,7 +9,6 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The needs of a document. Pipelines and groups with dead letters copy records, so their author
@@ -18,35 +17,48 @@ import org.jspecify.annotations.Nullable;
 final class DocumentNeeds {
     private DocumentNeeds() {}
 
-    /**
-     * @param present the object that the document changes; null if the document creates it
-     */
-    static Needs of(DesiredObject document, @Nullable SchemaObject present) {
+    /** The needs that follow from the document alone. */
+    static Needs of(DesiredObject document) {
         Needs change = Needs.change(document.ref());
-        if (present == null && document instanceof DesiredObject.DesiredGroup group) {
-            change =
-                    change.or(
-                            Needs.object(Right.GROUPS, group.ref())
-                                    .and(consume(group.name().sibling(group.spec().stream()))));
-        }
-        List<Needs> needs = new ArrayList<>(List.of(change));
+        List<Needs> needs = new ArrayList<>();
         switch (document) {
-            case DesiredObject.DesiredGroup group -> add(needs, group.name(), group.spec());
-            case DesiredObject.DesiredPipeline pipeline ->
-                    add(needs, pipeline.name(), pipeline.spec());
+            case DesiredObject.DesiredGroup group -> {
+                QualifiedName stream = group.name().sibling(group.spec().stream());
+                Needs member = Needs.object(Right.GROUPS, group.ref()).and(consume(stream));
+                needs.add(Needs.isForAdmins(group.ref()) ? change : member.or(change));
+                // A group shows the metadata of its stream.
+                needs.add(Needs.object(Right.VIEW, ObjectRef.stream(stream)));
+                add(needs, group.name(), group.spec());
+            }
+            case DesiredObject.DesiredPipeline pipeline -> {
+                needs.add(change);
+                add(needs, pipeline.name(), pipeline.spec());
+            }
             case DesiredObject.DesiredNamespace _,
                     DesiredObject.DesiredStream _,
                     DesiredObject.DesiredRole _,
-                    DesiredObject.DesiredIssuer _ -> {}
+                    DesiredObject.DesiredIssuer _ ->
+                    needs.add(change);
         }
+        return new Needs.All(needs);
+    }
+
+    /** The further needs if the object exists. */
+    static Needs toReplace(SchemaObject present, DesiredObject document) {
+        List<Needs> needs = new ArrayList<>(List.of(Needs.change(document.ref())));
         switch (present) {
-            case null -> {}
+            // Members that start together all create their group.
+            case SchemaObject.GroupInfo group
+                    when document instanceof DesiredObject.DesiredGroup wish
+                            && wish.spec().equals(group.spec())
+                            && wish.labels().equals(group.meta().labels()) ->
+                    needs.clear();
             case SchemaObject.GroupInfo group -> add(needs, group.name(), group.spec());
             case SchemaObject.PipelineInfo pipeline -> add(needs, pipeline.name(), pipeline.spec());
             case SchemaObject.NamespaceInfo _,
+                    SchemaObject.StreamInfo _,
                     SchemaObject.RoleInfo _,
-                    SchemaObject.IssuerInfo _,
-                    SchemaObject.StreamInfo _ -> {}
+                    SchemaObject.IssuerInfo _ -> {}
         }
         return new Needs.All(needs);
     }

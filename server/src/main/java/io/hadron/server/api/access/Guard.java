@@ -1,43 +1,41 @@
 package io.hadron.server.api.access;
 
 import io.hadron.control.session.Caller;
-import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.model.StageSpec;
-import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TopicNames;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TxAck;
 import io.hadron.proto.wire.TxRequest;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the needs of one caller against one policy. A refusal names no object, so it does not show
- * whether the object exists. Thread-safe.
+ * Checks the needs of one caller against one policy. A refusal does not show whether a hidden
+ * object exists. Thread-safe.
  */
 public final class Guard {
-    private static final int MAX_STAGES = 4_096;
+    private static final int MAX_REMEMBERED = 256;
 
     private final Caller caller;
     private final Policy policy;
     private final Supplier<MetadataView> metadata;
     private final LongFunction<Needs> channels;
-    private final GrantedIds partitions = new GrantedIds();
-    private final GrantedIds groups = new GrantedIds();
+    private final GrantedIds granted = new GrantedIds();
+    private final Set<Needs.OnStage> stages = ConcurrentHashMap.newKeySet();
+    private final Set<String> topics = ConcurrentHashMap.newKeySet();
 
-    /** The schema version at which each stage was allowed. Its outputs change with the schema. */
-    private final Map<Needs.OnStage, Long> stages = new ConcurrentHashMap<>();
+    /** The ids that the connection has used under any policy. Null if no id is hidden. */
+    private final @Nullable GrantedIds used;
 
     /**
      * @param channels gives the needs of the caller's channels
@@ -47,29 +45,55 @@ public final class Guard {
             Policy policy,
             Supplier<MetadataView> metadata,
             LongFunction<Needs> channels) {
+        this(caller, policy, metadata, channels, new GrantedIds());
+    }
+
+    private Guard(
+            Caller caller,
+            Policy policy,
+            Supplier<MetadataView> metadata,
+            LongFunction<Needs> channels,
+            @Nullable GrantedIds used) {
         this.caller = caller;
         this.policy = policy;
         this.metadata = metadata;
         this.channels = channels;
+        this.used = used;
+    }
+
+    /** Returns the next guard of this connection. */
+    public Guard with(Caller nextCaller, Policy nextPolicy) {
+        return new Guard(nextCaller, nextPolicy, metadata, channels, used);
+    }
+
+    /** Returns a guard whose refusals name hidden objects too. They must not reach the caller. */
+    public Guard forReports() {
+        return new Guard(caller, policy, metadata, channels, null);
     }
 
     public Caller caller() {
         return caller;
     }
 
+    public Policy policy() {
+        return policy;
+    }
+
     /** Returns the failure for the first need that the caller does not meet, or null. */
     public @Nullable Failure refusal(Needs needs) {
+        if (policy.equals(Policy.OPEN)) {
+            return null;
+        }
         return switch (needs) {
             case Needs.OnPartition(Right right, long group) -> partition(right, group);
             case Needs.On(Right right, Target target) -> ask(right, target);
             case Needs.OfStatements(TxRequest request) -> statements(request);
-            case Needs.OnGroupAt at -> ask(at.right(), groupAt(at));
+            case Needs.OnGroupAt at -> groupAt(at);
             case Needs.OnPipeline(Right right, long id) ->
-                    ask(right, target(pipeline(metadata.get(), id), id));
+                    byId(right, Kind.PIPELINE, id, pipeline(id));
             case Needs.OnStage stage -> stage(stage);
-            case Needs.OnTopics(List<String> topics) -> topics(topics);
-            case Needs.OfDocument(DesiredObject document) ->
-                    refusal(DocumentNeeds.of(document, metadata.get().object(document.ref())));
+            case Needs.OnTopics(List<String> names) -> topics(names);
+            case Needs.OfDocument(DesiredObject document) -> document(document);
             case Needs.OfChannel(long channel) -> refusal(channels.apply(channel));
             case Needs.All(List<Needs> parts) -> all(parts);
             case Needs.Either(Needs first, Needs second) -> {
@@ -79,17 +103,17 @@ public final class Guard {
         };
     }
 
+    public boolean allows(Right right, Target target) {
+        return policy.allows(caller, right, target);
+    }
+
     /** Returns true if a list may show the object to the caller. */
     public boolean shows(SchemaObject object) {
-        return policy.allows(caller, Right.VIEW, Target.of(object.ref()));
+        return allows(Right.VIEW, Target.of(object.ref()));
     }
 
     private @Nullable Failure ask(Right right, Target target) {
-        return policy.allows(caller, right, target)
-                ? null
-                : Failures.builder(ErrorCode.UNAUTHORIZED, "the caller lacks the right " + right)
-                        .setAdvice("Ask an administrator of the cluster for it.")
-                        .build();
+        return allows(right, target) ? null : Refusals.forbidden(caller.identity(), right, target);
     }
 
     private @Nullable Failure all(List<Needs> parts) {
@@ -102,32 +126,39 @@ public final class Guard {
         return null;
     }
 
-    private @Nullable Failure topics(List<String> topics) {
-        for (String topic : topics) {
-            Failure refusal = ask(Right.TOPICS_SEND, new Target.Topic(topic));
-            if (refusal != null) {
-                return refusal;
+    private @Nullable Failure document(DesiredObject document) {
+        Failure refusal = refusal(DocumentNeeds.of(document));
+        SchemaObject present = refusal == null ? metadata.get().object(document.ref()) : null;
+        return present == null ? refusal : refusal(DocumentNeeds.toReplace(present, document));
+    }
+
+    private @Nullable Failure topics(List<String> names) {
+        for (int i = 0; i < names.size(); i++) {
+            String topic = names.get(i);
+            if (!topics.contains(topic)) {
+                Failure refusal = ask(Right.TOPICS_SEND, new Target.Topic(topic));
+                if (refusal != null) {
+                    return refusal;
+                }
+                if (topic.length() <= TopicNames.MAX_LENGTH) {
+                    remember(topics, topic);
+                }
             }
         }
         return null;
     }
 
+    private static <T> void remember(Set<T> allowed, T item) {
+        if (allowed.size() >= MAX_REMEMBERED) {
+            allowed.clear();
+        }
+        allowed.add(item);
+    }
+
     private @Nullable Failure partition(Right right, long controlGroup) {
-        if (partitions.contains(right, controlGroup)) {
-            return null;
-        }
-        SchemaObject stream = streamOf(controlGroup);
-        Failure refusal = ask(right, target(stream, controlGroup));
-        if (refusal != null && (stream == null || !shows(stream))) {
-            // Ids are easy to guess, so a hidden partition must look like an unknown one.
-            return Failures.of(
-                    ErrorCode.UNKNOWN_PARTITION,
-                    "this node has no partition with control group " + controlGroup);
-        }
-        if (refusal == null && stream != null) {
-            partitions.add(right, controlGroup);
-        }
-        return refusal;
+        return granted.contains(right, controlGroup)
+                ? null
+                : byId(right, Kind.STREAM, controlGroup, streamOf(controlGroup));
     }
 
     private @Nullable Failure statements(TxRequest request) {
@@ -144,46 +175,67 @@ public final class Guard {
     private @Nullable Failure ack(TxAck ack) {
         long id = ack.getConsumerGroupId();
         Failure refusal = partition(Right.CONSUME, ack.getGroup());
-        if (refusal != null || groups.contains(Right.GROUPS, id)) {
+        if (refusal != null || granted.contains(Right.GROUPS, id)) {
             return refusal;
         }
-        SchemaObject group = id < 1 ? null : metadata.get().group(new ObjectId(id));
-        refusal = ask(Right.GROUPS, target(group, id));
-        if (refusal == null && group != null) {
-            groups.add(Right.GROUPS, id);
-        }
-        return refusal;
+        return byId(
+                Right.GROUPS,
+                Kind.GROUP,
+                id,
+                id < 1 ? null : metadata.get().group(new ObjectId(id)));
     }
 
     private @Nullable Failure stage(Needs.OnStage stage) {
-        MetadataView view = metadata.get();
-        if (stages.getOrDefault(stage, -1L) == view.schemaVersion()) {
+        if (stages.contains(stage)) {
             return null;
         }
-        SchemaObject.PipelineInfo pipeline = pipeline(view, stage.pipeline());
+        long id = stage.pipeline();
+        SchemaObject.PipelineInfo pipeline = pipeline(id);
         if (pipeline == null) {
-            return ask(Right.STAGES, new Target.Unknown(stage.pipeline()));
+            return byId(Right.STAGES, Kind.PIPELINE, id, null);
         }
-        int index = pipeline.spec().stageIndex(stage.stage());
-        List<StageSpec.Output> outputs =
-                index < 0 ? List.of() : pipeline.spec().stages().get(index).outputs();
-        List<QualifiedName> streams = outputs.stream().map(StageSpec.Output::stream).toList();
         Failure refusal =
-                ask(Right.STAGES, new Target.Stage(pipeline.name(), stage.stage(), streams));
-        if (refusal == null && index >= 0) {
-            if (stages.size() >= MAX_STAGES) {
-                stages.clear();
-            }
-            stages.put(stage, view.schemaVersion());
+                found(Right.STAGES, new Target.Stage(pipeline.name(), stage.stage()), id, pipeline);
+        if (refusal == null && pipeline.spec().stageIndex(stage.stage()) >= 0) {
+            remember(stages, stage);
         }
         return refusal;
     }
 
-    private Target groupAt(Needs.OnGroupAt at) {
+    private @Nullable Failure groupAt(Needs.OnGroupAt at) {
         SchemaObject stream = streamOf(at.controlGroup());
         return stream == null
-                ? new Target.Unknown(at.controlGroup())
-                : new Target.Named(Kind.GROUP, stream.ref().namespace(), at.name());
+                ? byId(at.right(), Kind.STREAM, at.controlGroup(), null)
+                : ask(
+                        at.right(),
+                        new Target.Named(Kind.GROUP, stream.ref().namespace(), at.name()));
+    }
+
+    private @Nullable Failure byId(Right right, Kind kind, long id, @Nullable SchemaObject object) {
+        if (object == null) {
+            return allows(right, new Target.Unknown(id)) ? null : Refusals.unknown(kind, id);
+        }
+        Failure refusal = found(right, Target.of(object.ref()), id, object);
+        if (refusal == null && kind != Kind.PIPELINE) {
+            granted.add(right, id);
+        }
+        return refusal;
+    }
+
+    /**
+     * Ids are easy to guess, so a hidden object must look like an unknown one. Clients retry that
+     * answer. A caller that has lost its right knows the object, and gets the final answer.
+     */
+    private @Nullable Failure found(Right right, Target target, long id, SchemaObject object) {
+        if (allows(right, target)) {
+            if (used != null) {
+                used.add(Right.VIEW, id);
+            }
+            return null;
+        }
+        return used == null || used.contains(Right.VIEW, id) || shows(object)
+                ? Refusals.forbidden(caller.identity(), right, target)
+                : Refusals.unknown(object.ref().kind(), id);
     }
 
     private @Nullable SchemaObject streamOf(long controlGroup) {
@@ -193,11 +245,7 @@ public final class Guard {
         return group == null ? null : view.stream(group.stream());
     }
 
-    private static SchemaObject.@Nullable PipelineInfo pipeline(MetadataView view, long id) {
-        return id < 1 ? null : view.pipeline(new ObjectId(id));
-    }
-
-    private static Target target(@Nullable SchemaObject object, long id) {
-        return object == null ? new Target.Unknown(id) : Target.of(object.ref());
+    private SchemaObject.@Nullable PipelineInfo pipeline(long id) {
+        return id < 1 ? null : metadata.get().pipeline(new ObjectId(id));
     }
 }

@@ -75,7 +75,26 @@ public sealed interface Needs {
 
     /** The right to change or delete an object. */
     static Needs change(ObjectRef ref) {
-        return !ref.kind().inNamespace() ? cluster(Right.CLUSTER_ADMIN) : object(Right.MANAGE, ref);
+        return object(isForAdmins(ref) ? Right.CLUSTER_ADMIN : Right.MANAGE, ref);
+    }
+
+    /** Returns true if no rule of a role allows a change of the object. */
+    static boolean isForAdmins(ObjectRef ref) {
+        return !ref.kind().inNamespace() || ref.namespaceName().equals(NamespaceName.SYSTEM);
+    }
+
+    /**
+     * For a list with filters, of which an empty one matches all. A search for one hidden object is
+     * refused, since an empty list would claim that it does not exist.
+     */
+    static Needs search(Kind kind, String namespace, String name) {
+        // Health checks ask for the default namespace, which always exists.
+        boolean probe = kind == Kind.NAMESPACE && name.equals(NamespaceName.DEFAULT.value());
+        return probe || name.isEmpty() || (kind.inNamespace() && namespace.isEmpty())
+                ? FILTERED_LIST
+                : new On(
+                        Right.VIEW,
+                        new Target.Named(kind, kind == Kind.NAMESPACE ? name : namespace, name));
     }
 
     /** A right on {@code shop/orders}, or on {@code orders} in the default namespace. */

@@ -1,5 +1,8 @@
 package io.hadron.server.api.access;
 
+import io.hadron.core.model.RoleSpec.Verb;
+import org.jspecify.annotations.Nullable;
+
 /** A right that an operation can need. The {@link Policy} decides which rights imply others. */
 public enum Right {
     /** Append records to a stream. */
@@ -24,12 +27,28 @@ public enum Right {
     CLUSTER_VIEW,
     /** Drain, cordon, rebalance, pause, retry and abort. */
     CLUSTER_OPERATE,
-    /** Change namespaces, members and the feature level. */
+    /** Change namespaces, access, members and the feature level. */
     CLUSTER_ADMIN,
     /** Make the calls that nodes make on each other's broker ports. */
     NODE,
     /** Start a session. A password gives only this right. */
     LOGIN,
     /** Use the caller's own channels and transactions, and operations that show no object. */
-    EVERY_CALLER
+    EVERY_CALLER;
+
+    /** Returns the field of a role's rule that grants this right, or null if no rule does. */
+    @Nullable Verb verb() {
+        return switch (this) {
+            case PUBLISH -> Verb.PUBLISH;
+            case CONSUME -> Verb.CONSUME;
+            case GROUPS -> Verb.GROUPS;
+            case STAGES -> Verb.STAGES;
+            case TOPICS -> Verb.TOPICS;
+            case TOPICS_SEND -> Verb.TOPICS_SEND;
+            case TOPICS_LISTEN -> Verb.TOPICS_LISTEN;
+            case VIEW -> Verb.VIEW;
+            case MANAGE -> Verb.MANAGE;
+            case CLUSTER_VIEW, CLUSTER_OPERATE, CLUSTER_ADMIN, NODE, LOGIN, EVERY_CALLER -> null;
+        };
+    }
 }

@@ -3,7 +3,6 @@ package io.hadron.server.api.access;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
-import java.util.List;
 
 /**
  * The subject of a right. Names may come straight from a request: they need not exist or be valid.
@@ -16,13 +15,10 @@ public sealed interface Target {
     /** An object of the schema. The namespace of a Namespace is its own name. */
     record Named(Kind kind, String namespace, String name) implements Target {}
 
-    /** A stage, with the streams that its reports write to in the pipeline's current revision. */
-    record Stage(QualifiedName pipeline, String name, List<QualifiedName> outputs)
-            implements Target {
-        public Stage {
-            outputs = List.copyOf(outputs);
-        }
-    }
+    record Stage(QualifiedName pipeline, String name) implements Target {}
+
+    /** The branch of a deployment. */
+    record Branch(String name) implements Target {}
 
     /** A topic, or the pattern of a subscription. */
     record Topic(String pattern) implements Target {}
@@ -35,7 +31,11 @@ public sealed interface Target {
      */
     record Unknown(long id) implements Target {}
 
-    static Target of(ObjectRef ref) {
+    static Named stream(QualifiedName name) {
+        return of(ObjectRef.stream(name));
+    }
+
+    static Named of(ObjectRef ref) {
         return new Named(
                 ref.kind(),
                 ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace(),

@@ -1,0 +1,77 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Failures;
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.proto.ErrorCode;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Sends documents to the cluster controller at the schema version of their check. Their needs
+ * depend on the objects that they replace, and those may change on the way. On virtual threads.
+ */
+final class CheckedChanges {
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Of several changes at one version only one succeeds, so they take turns. */
+    private final ReentrantLock turn = new ReentrantLock(true);
+
+    @FunctionalInterface
+    interface Sender {
+        MetadataOutcome send(MetadataCommand.ApplyChangeSet command)
+                throws RequestFailure, InterruptedException;
+    }
+
+    @FunctionalInterface
+    interface Check {
+        /** Checks the rights, and returns a schema version that it has read before the check. */
+        long version() throws RequestFailure, InterruptedException;
+    }
+
+    /** Checks and sends again while other changes come in between. */
+    MetadataOutcome send(MetadataCommand.ApplyChangeSet command, Check check, Sender sender)
+            throws RequestFailure, InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        if (turn.tryLock(PATIENCE_NANOS, TimeUnit.NANOSECONDS)) {
+            try {
+                do {
+                    MetadataOutcome outcome = sender.send(pinned(command, check.version()));
+                    if (!isOutdated(outcome)) {
+                        return outcome;
+                    }
+                } while (deadline - System.nanoTime() > 0);
+            } finally {
+                turn.unlock();
+            }
+        }
+        throw new RequestFailure(
+                Failures.builder(
+                                ErrorCode.OVERLOADED,
+                                "other changes of the schema kept this one waiting")
+                        .setAdvice("Apply it again.")
+                        .build());
+    }
+
+    /** Keeps the fingerprint, so that the controller knows a repeated request at any version. */
+    private static MetadataCommand.ApplyChangeSet pinned(
+            MetadataCommand.ApplyChangeSet command, long version) {
+        ChangeSet changes = command.changes();
+        ChangeSet.Options given = changes.options();
+        ChangeSet.Options options =
+                new ChangeSet.Options(
+                        given.managed(), given.takeOver(), given.allowDataLoss(), version);
+        return new MetadataCommand.ApplyChangeSet(
+                new ChangeSet(changes.requestId(), changes.objects(), changes.deletes(), options),
+                command.fingerprint(),
+                command.timeMs());
+    }
+
+    private static boolean isOutdated(MetadataOutcome outcome) {
+        return outcome instanceof MetadataOutcome.Rejected rejected
+                && rejected.problems().stream()
+                        .anyMatch(problem -> problem.code() == ProblemCode.STATE_CHANGED);
+    }
+}

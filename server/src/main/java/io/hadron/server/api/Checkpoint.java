@@ -1,0 +1,128 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Identity;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Policy;
+import io.hadron.server.api.access.Right;
+import io.hadron.server.api.access.Target;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the requests of one connection as the node's mode demands, and records the refusals.
+ * Thread-safe.
+ */
+final class Checkpoint {
+    private final Api api;
+    private volatile Guard strict;
+    private volatile Guard open;
+
+    Checkpoint(Api api, Caller caller, Channels channels) {
+        this.api = api;
+        this.open = new Guard(caller, Policy.OPEN, api.handlers.metadata, channels::needsOf);
+        this.strict = api.onlyReports ? open.forReports() : open;
+    }
+
+    Caller caller() {
+        return open.caller();
+    }
+
+    synchronized void identify(Identity identity) {
+        open = open.with(caller().as(identity), Policy.OPEN);
+        renew();
+    }
+
+    /** Returns the guard in force. It stays one object until the policy or the identity changes. */
+    Guard guard() {
+        return api.onlyReports ? open : strict();
+    }
+
+    private Guard strict() {
+        Guard known = strict;
+        return known.policy().equals(api.policy()) ? known : renew();
+    }
+
+    private synchronized Guard renew() {
+        Guard next = strict.with(caller(), api.policy());
+        strict = next;
+        return next;
+    }
+
+    /** Returns the failure for a request that must not run, or null. */
+    @Nullable Failure refusal(String operation, @Nullable Object request, Needs needs) {
+        Failure suspension = api.suspension();
+        if (suspension != null
+                && !guard().allows(Right.CLUSTER_OPERATE, Target.CLUSTER)
+                && !guard().allows(Right.NODE, Target.CLUSTER)) {
+            return suspension;
+        }
+        Guard guard = strict();
+        Failure refusal = guard.refusal(needs);
+        if (refusal != null) {
+            record(
+                    operation,
+                    request,
+                    needs,
+                    api.onlyReports ? refusal : guard.forReports().refusal(needs));
+        }
+        return api.onlyReports ? null : refusal;
+    }
+
+    /** An id that this node does not know yet is no missing right. */
+    private void record(
+            String operation, @Nullable Object request, Needs needs, @Nullable Failure cause) {
+        if (cause != null && cause.getCode() == ErrorCode.FORBIDDEN.number()) {
+            api.handlers.door.refused(caller(), operation, request, needs, cause, !api.onlyReports);
+            if (api.onlyReports) {
+                api.wouldRefuse().note(caller(), operation, cause.getMessage());
+            }
+        }
+    }
+
+    void require(String operation, Object request, Needs needs) throws RequestFailure {
+        Failure refusal = refusal(operation, request, needs);
+        if (refusal != null) {
+            throw new RequestFailure(refusal);
+        }
+    }
+
+    /**
+     * Catches up before a refusal, since another node may just have confirmed the right. Blocks.
+     */
+    void catchUpFor(Needs needs) throws InterruptedException {
+        if (api.suspension() == null
+                && !caller().identity().roles().isEmpty()
+                && guard().refusal(needs) != null) {
+            api.handlers.fresh.catchUp();
+        }
+    }
+
+    /** Returns a reply that checks the needs again, for a request that waits for records. */
+    <A> Reply<A> atAnswer(String operation, Needs needs, Reply<A> reply) {
+        return api.onlyReports
+                ? reply
+                : new Reply<>() {
+                    @Override
+                    public void answer(A value, List<Payload> batches) {
+                        Failure refusal = refusal(operation, null, needs);
+                        if (refusal == null) {
+                            reply.answer(value, batches);
+                        } else {
+                            batches.forEach(Payload::release);
+                            reply.fail(refusal);
+                        }
+                    }
+
+                    @Override
+                    public void fail(Failure failure) {
+                        reply.fail(failure);
+                    }
+                };
+    }
+}

@@ -1,0 +1,150 @@
+package io.hadron.server.api.access;
+
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.proto.wire.Change;
+import io.hadron.proto.wire.ChangeResponse;
+import io.hadron.proto.wire.DescribeResponse;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.GroupInfo;
+import io.hadron.proto.wire.GroupListResponse;
+import io.hadron.proto.wire.GroupPartition;
+import io.hadron.proto.wire.InstanceRow;
+import io.hadron.proto.wire.InstancesResponse;
+import io.hadron.proto.wire.Problem;
+import io.hadron.proto.wire.TrimResponse;
+import io.hadron.proto.wire.TxInfo;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Removes from an answer the names and the contents that its caller may not see. */
+public record Redaction(Guard guard) {
+    private static final String OTHER = "another object";
+    private static final String HIDDEN = "(needs the right consume)";
+    private static final String NAME = "([\\w-]+)/([\\w.-]+)";
+    private static final Pattern OBJECT =
+            Pattern.compile("\\b(Stream/|Group/|Pipeline/|the group |the pipeline )" + NAME);
+
+    /** A ring of pipelines names its streams without their kind. */
+    private static final Pattern BARE_STREAM = Pattern.compile("(?<= )()" + NAME + "(?= ->|$)");
+
+    public ChangeResponse of(ChangeResponse response) {
+        ChangeResponse.Builder shown = response.toBuilder();
+        shown.getProblemsBuilderList().forEach(this::redact);
+        for (Change.Builder change : shown.getChangesBuilderList()) {
+            List<String> warnings = names(change.getWarningsList());
+            change.clearWarnings().addAllWarnings(warnings);
+        }
+        return shown.build();
+    }
+
+    /** Redacts the failure of a change. Its message repeats its first problem. */
+    public Failure of(Failure failure) {
+        if (failure.getProblemsCount() == 0) {
+            return failure;
+        }
+        Failure.Builder shown = failure.toBuilder();
+        shown.getProblemsBuilderList().forEach(this::redact);
+        return shown.setMessage(
+                        failure.getMessage()
+                                .replace(
+                                        failure.getProblems(0).getMessage(),
+                                        shown.getProblems(0).getMessage()))
+                .build();
+    }
+
+    public TrimResponse of(TrimResponse response) {
+        return response.toBuilder()
+                .clearWarnings()
+                .addAllWarnings(names(response.getWarningsList()))
+                .build();
+    }
+
+    public GroupListResponse of(GroupListResponse response) {
+        GroupListResponse.Builder shown = response.toBuilder();
+        shown.getGroupsBuilderList().forEach(this::redact);
+        return shown.build();
+    }
+
+    public DescribeResponse of(DescribeResponse response) {
+        DescribeResponse.Builder shown = response.toBuilder();
+        if (shown.hasGroup()) {
+            redact(shown.getGroupBuilder());
+        }
+        return shown.build();
+    }
+
+    public InstancesResponse of(InstancesResponse response, long controlGroup) {
+        if (showsContents(controlGroup)) {
+            return response;
+        }
+        InstancesResponse.Builder shown = response.toBuilder();
+        for (InstanceRow.Builder row : shown.getInstancesBuilderList()) {
+            row.clearKey().clearType().clearEventId();
+            row.getNotesBuilderList().stream()
+                    .filter(note -> !note.getText().isEmpty())
+                    .forEach(note -> note.setText(HIDDEN));
+        }
+        return shown.build();
+    }
+
+    /** Keeps the outcome, and the offsets that a client needs after it has lost an answer. */
+    public TxInfo of(TxInfo info) {
+        if (guard.allows(Right.CLUSTER_VIEW, Target.CLUSTER)) {
+            return info;
+        }
+        TxInfo.Builder shown = TxInfo.newBuilder().setId(info.getId()).setState(info.getState());
+        info.getPartsList().stream()
+                .filter(part -> guard.refusal(Needs.partition(Right.VIEW, part.getGroup())) == null)
+                .forEach(shown::addParts);
+        return shown.build();
+    }
+
+    public boolean showsContents(long controlGroup) {
+        return guard.refusal(Needs.partition(Right.CONSUME, controlGroup)) == null;
+    }
+
+    private void redact(GroupInfo.Builder group) {
+        if (!guard.allows(
+                Right.CONSUME,
+                new Target.Named(Kind.STREAM, group.getNamespace(), group.getStream()))) {
+            for (GroupPartition.Builder partition : group.getPartitionsBuilderList()) {
+                partition.getBlockedKeysBuilderList().forEach(key -> key.setKey(HIDDEN));
+            }
+        }
+    }
+
+    private void redact(Problem.Builder problem) {
+        String message = names(OBJECT, problem.getMessage());
+        if (problem.getCode().equals(ProblemCode.ENDLESS_PIPELINE.name())) {
+            message = names(BARE_STREAM, message);
+        } else if (!message.equals(problem.getMessage())) {
+            problem.setAdvice("ask an administrator, who can see that object");
+        }
+        problem.setMessage(message);
+    }
+
+    private List<String> names(List<String> texts) {
+        return texts.stream().map(text -> names(OBJECT, text)).toList();
+    }
+
+    /**
+     * Only the name decides. A look-up would tell whether a name in the caller's own text exists.
+     */
+    private String names(Pattern pattern, String text) {
+        return pattern.matcher(text)
+                .replaceAll(found -> {
+                    Kind kind =
+                            switch (found.group(1)) {
+                                case "Group/", "the group " -> Kind.GROUP;
+                                case "Pipeline/", "the pipeline " -> Kind.PIPELINE;
+                                default -> Kind.STREAM;
+                            };
+                    return guard.allows(
+                                    Right.VIEW,
+                                    new Target.Named(kind, found.group(2), found.group(3)))
+                            ? "$0"
+                            : OTHER;
+                });
+    }
+}

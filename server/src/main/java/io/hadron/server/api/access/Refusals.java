@@ -1,0 +1,137 @@
+package io.hadron.server.api.access;
+
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Identity;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.RoleSpec;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.wire.Failure;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The texts of the guard's refusals. */
+final class Refusals {
+    private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"\\\\]]{1,255}");
+    private static final int NAMED_ROLES = 5;
+
+    private Refusals() {}
+
+    /** The answer for an id that does not exist or is hidden. The node may only be behind. */
+    static Failure unknown(Kind kind, long id) {
+        return kind == Kind.STREAM
+                ? Failures.of(
+                        ErrorCode.UNKNOWN_PARTITION,
+                        "this node has no partition with control group " + id)
+                : Failures.of(ErrorCode.UNAVAILABLE, "this node has no " + kind + " with id " + id);
+    }
+
+    static Failure forbidden(Identity who, Right right, Target target) {
+        String lack =
+                switch (right) {
+                    case NODE -> " is no node of this cluster";
+                    case LOGIN, EVERY_CALLER -> " has shown no token";
+                    case PUBLISH,
+                            CONSUME,
+                            GROUPS,
+                            STAGES,
+                            TOPICS,
+                            TOPICS_SEND,
+                            TOPICS_LISTEN,
+                            VIEW,
+                            MANAGE,
+                            CLUSTER_VIEW,
+                            CLUSTER_OPERATE,
+                            CLUSTER_ADMIN ->
+                            " lacks the right " + word(right) + on(target);
+                };
+        return Failures.builder(ErrorCode.FORBIDDEN, safe(who.id()) + lack)
+                .setAdvice(advice(who, right, target))
+                .build();
+    }
+
+    private static String on(Target target) {
+        return switch (target) {
+            case Target.Cluster _, Target.Unknown _ -> "";
+            case Target.Named(Kind kind, String namespace, String name) ->
+                    " on "
+                            + kind
+                            + "/"
+                            + (kind.inNamespace() ? safe(namespace) + "/" : "")
+                            + safe(name);
+            case Target.Stage stage -> " on " + stage.pipeline() + "/" + safe(stage.name());
+            case Target.Topic topic -> " on the topic " + safe(topic.pattern());
+            case Target.Branch branch -> " on the objects of the branch " + safe(branch.name());
+            case Target.Transaction transaction ->
+                    " on transaction "
+                            + TransactionIds.text(transaction.id())
+                            + ", which belongs to another caller";
+        };
+    }
+
+    private static String advice(Identity who, Right right, Target target) {
+        if (right == Right.NODE) {
+            return "Start the node with the cluster.secret of the others, and with security.mode mixed or required.";
+        }
+        return switch (who.kind()) {
+            case ANONYMOUS, NODE -> "Pass a token with --token or HADRON_TOKEN.";
+            case PASSWORD -> "A password only starts a session: hadron login.";
+            case TOKEN, USER, SUBJECT ->
+                    target instanceof Target.Branch
+                            ? "Deploy under another branch name."
+                            : "Ask an administrator for a role with "
+                                    + rule(right, target)
+                                    + "; the caller has "
+                                    + roles(who.roles())
+                                    + ".";
+        };
+    }
+
+    private static String roles(List<String> names) {
+        String first = names.stream().limit(NAMED_ROLES).collect(Collectors.joining(", "));
+        return names.isEmpty()
+                ? "no role"
+                : first + (names.size() > NAMED_ROLES ? " and more" : "");
+    }
+
+    /** Returns the part of a role's spec that grants the right. */
+    private static String rule(Right right, Target target) {
+        if (right == Right.CLUSTER_ADMIN) {
+            return word(right);
+        }
+        return switch (target) {
+            case Target.Named named when named.kind().isAccess() -> word(Right.CLUSTER_VIEW);
+            case Target.Named named ->
+                    allow(
+                            named.namespace(),
+                            right,
+                            named.kind().inNamespace() ? named.name() : "*");
+            case Target.Stage(QualifiedName pipeline, String name) ->
+                    allow(pipeline.namespace().value(), right, pipeline.name() + "/" + name);
+            case Target.Topic topic -> allow("", right, topic.pattern());
+            case Target.Cluster _, Target.Unknown _, Target.Transaction _, Target.Branch _ ->
+                    word(right);
+        };
+    }
+
+    private static String allow(String namespace, Right right, String pattern) {
+        String within = namespace.isEmpty() ? "" : "namespace: " + safe(namespace) + ", ";
+        return "allow: [{" + within + word(right) + ": [\"" + safe(pattern) + "\"]}]";
+    }
+
+    private static String word(Right right) {
+        RoleSpec.Verb verb = right.verb();
+        return verb != null
+                ? verb.text()
+                : right.name().toLowerCase(Locale.ROOT).replace("_", ": ");
+    }
+
+    /** Names come unchecked from the request, and the text may end up in a log. */
+    private static String safe(String name) {
+        return PLAIN.matcher(name).matches() ? name : Names.quoted(name);
+    }
+}
