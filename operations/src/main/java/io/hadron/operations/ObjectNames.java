@@ -1,6 +1,7 @@
 package io.hadron.operations;
 
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Spelling;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the names of objects: {@code Stream/shop/orders} or {@code stream shop/orders}. */
 public final class ObjectNames {
-    private static final List<String> KINDS = List.of("Namespace", "Stream", "Group", "Pipeline");
+    private static final List<String> KINDS =
+            List.of("Namespace", "Stream", "Group", "Pipeline", "Role", "Issuer");
 
     private static final Map<String, String> KNOWN = new LinkedHashMap<>();
 
@@ -43,6 +45,12 @@ public final class ObjectNames {
     /** Returns the kind for a word, in any case, singular or plural. */
     public static String kind(String word) {
         String kind = KNOWN.get(word.toLowerCase(Locale.ROOT));
+        String singular = word.toLowerCase(Locale.ROOT).replaceFirst("s$", "");
+        if (singular.equals("user") || singular.equals("token")) {
+            throw OperationFailure.usage(
+                    "users and tokens are not documents",
+                    "they have their own commands, such as: hadron " + singular + " list");
+        }
         if (kind == null) {
             throw OperationFailure.usage(
                     "unknown kind " + Names.quoted(word),
@@ -75,7 +83,19 @@ public final class ObjectNames {
             check("namespace", name, Names.namespaceProblem(name));
             return new ObjectRef(kind, "", name);
         }
+        if (!inNamespace(kind)) {
+            if (name.contains("/")) {
+                throw OperationFailure.usage(
+                        "the kind " + kind + " has no namespace", "write " + kind + "/NAME");
+            }
+            check("name", name, Names.objectProblem(name));
+            return new ObjectRef(kind, "", name);
+        }
         return ref(kind, name);
+    }
+
+    private static boolean inNamespace(String kind) {
+        return Kind.of(kind).orElseThrow().inNamespace();
     }
 
     /** Parses several objects: {@code Stream/shop/orders ...}, or a kind followed by names. */
@@ -89,7 +109,8 @@ public final class ObjectNames {
             String kind = kind(words.getFirst());
             if (words.size() == 1) {
                 throw OperationFailure.usage(
-                        "no " + kind + " is named", "write " + kind + "/NAMESPACE/NAME");
+                        "no " + kind + " is named",
+                        "write " + kind + (inNamespace(kind) ? "/NAMESPACE/NAME" : "/NAME"));
             }
             return words.stream().skip(1).map(name -> of(kind, name)).distinct().toList();
         }

@@ -2,6 +2,7 @@ package io.hadron.operations;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -12,7 +13,10 @@ import io.hadron.ddl.YamlTree;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Converts the documents that nodes send to JSON. Their values are texts and whole numbers. */
+/**
+ * Converts the documents that nodes send to JSON. Their values are texts, whole numbers and
+ * booleans.
+ */
 public final class RenderedYaml {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
 
@@ -34,6 +38,9 @@ public final class RenderedYaml {
 
     private static JsonNode json(YamlNode node) {
         return switch (node) {
+            case YamlNode.Scalar(String text, boolean plain, _)
+                    when plain && (text.equals("true") || text.equals("false")) ->
+                    BooleanNode.valueOf(text.equals("true"));
             case YamlNode.Scalar(String text, boolean plain, _) ->
                     plain && NUMBER.matcher(text).matches()
                             ? LongNode.valueOf(Long.parseLong(text))

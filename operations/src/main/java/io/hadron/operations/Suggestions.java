@@ -38,6 +38,10 @@ public final class Suggestions {
     /** Suggests what the user may have meant by a missing object; empty = no suggestion. */
     private static String hint(Call call, ObjectRef subject) {
         try {
+            if (subject.namespace().isEmpty()) {
+                List<ObjectInfo> ofKind = call.admin().get(subject.kind(), "", "");
+                return Spelling.didYouMean(subject.name(), names(ofKind, subject.kind(), ""));
+            }
             List<ObjectInfo> all = call.admin().get("", "", "");
             List<String> namespaces = names(all, "Namespace", "");
             if (!namespaces.contains(subject.namespace())) {

@@ -17,6 +17,7 @@ import io.hadron.operations.schema.ObjectOperations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -106,16 +107,7 @@ public final class DescribeCommand extends CliCommand {
                     if (field.getValue().isObject()) {
                         fields(out, field.getValue(), prefix + field.getKey() + ".");
                     } else if (field.getValue().path(0).isObject()) {
-                        field.getValue()
-                                .forEach(item ->
-                                        fields(
-                                                out,
-                                                ((ObjectNode) item.deepCopy()).without("name"),
-                                                prefix
-                                                        + field.getKey()
-                                                        + "."
-                                                        + item.path("name").asText()
-                                                        + "."));
+                        items(out, field.getValue(), prefix + field.getKey());
                     } else {
                         out.append("  ")
                                 .append(prefix)
@@ -124,9 +116,21 @@ public final class DescribeCommand extends CliCommand {
                                 .append(
                                         field.getValue().isArray()
                                                 ? Json.compact(field.getValue())
-                                                : field.getValue().asText())
+                                                : field.getValue()
+                                                        .asText()
+                                                        .lines()
+                                                        .collect(Collectors.joining("\n    ")))
                                 .append('\n');
                     }
                 });
+    }
+
+    /** Names the items of a list by their field {@code name}, or else by their position. */
+    private static void items(StringBuilder out, JsonNode items, String prefix) {
+        for (int i = 0; i < items.size(); i++) {
+            ObjectNode item = items.get(i).deepCopy();
+            JsonNode name = item.remove("name");
+            fields(out, item, prefix + (name == null ? "[" + i + "]" : "." + name.asText()) + ".");
+        }
     }
 }

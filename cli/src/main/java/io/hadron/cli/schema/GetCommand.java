@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List objects, or show single ones.",
             "hadron get; hadron get streams; hadron get Stream/shop/orders",
+            "Roles and issuers are listed only by kind: hadron get roles",
             "-o yaml prints documents for apply."
         })
 public final class GetCommand extends CliCommand {
@@ -103,8 +104,28 @@ public final class GetCommand extends CliCommand {
                                             .valueStream()
                                             .map(stage -> stage.path("name").asText())
                                             .toList());
+            case "Namespace" ->
+                    spec.has("quota")
+                            ? "at most " + spec.at("/quota/partitions").asText() + " partitions"
+                            : "";
+            case "Role" -> role(node);
+            case "Issuer" ->
+                    spec.path("issuer").asText() + ", audience " + spec.path("audience").asText();
             default -> "";
         };
+    }
+
+    private static String role(JsonNode role) {
+        JsonNode spec = role.path("spec");
+        int rules = spec.path("allow").size();
+        String allow =
+                role.path("id").asLong() == 0
+                        ? "built in"
+                        : rules + (rules == 1 ? " rule" : " rules");
+        return allow
+                + ", cluster "
+                + spec.path("cluster").asText()
+                + (spec.has("quota") ? ", with a quota" : "");
     }
 
     private static String retention(JsonNode retention) {

@@ -3,8 +3,8 @@ package io.hadron.client.admin;
 /**
  * The name of a schema object.
  *
- * @param kind Namespace, Stream, Group or Pipeline
- * @param namespace empty for namespaces themselves
+ * @param kind Namespace, Stream, Group, Pipeline, Role or Issuer
+ * @param namespace empty for namespaces, roles and issuers
  * @param name name of the object
  */
 public record ObjectRef(String kind, String namespace, String name) {
