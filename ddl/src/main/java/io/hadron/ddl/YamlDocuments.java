@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
@@ -15,6 +16,10 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
  * separator, so that one error does not hide others.
  */
 final class YamlDocuments {
+    /** YAML reads these as an alias or as the start of a folded text. */
+    private static final Pattern BARE_WILDCARD =
+            Pattern.compile("[\\[, ](\\*([\\s.,\\]}]|$)|>[,\\]])");
+
     private final String file;
     private final String[] lines;
     private final Problems problems;
@@ -105,7 +110,15 @@ final class YamlDocuments {
                     case SYNTAX, ALIAS, ANCHOR, TAG, COMPLEX_KEY -> ProblemCode.INVALID_YAML;
                     case TOO_DEEP, TOO_MANY_VALUES, TEXT_TOO_LONG -> ProblemCode.TOO_LARGE;
                 };
-        problems.add(code, fault.place(), message, advice(fault.reason()));
+        String advice =
+                code == ProblemCode.INVALID_YAML && hasBareWildcard(fault.place().line())
+                        ? "put a pattern that begins with * or > in quotes"
+                        : advice(fault.reason());
+        problems.add(code, fault.place(), message, advice);
+    }
+
+    private boolean hasBareWildcard(int line) {
+        return line >= 1 && line <= lines.length && BARE_WILDCARD.matcher(lines[line - 1]).find();
     }
 
     private static String advice(YamlException.Reason reason) {
