@@ -29,6 +29,16 @@ class DdlFuzzTest {
               maxInFlight: 64
               backoff: {from: 1s, to: 1m}
               deadLetter: orders-dlq
+            ---
+            kind: Role
+            metadata: {name: billing}
+            spec:
+              allow: [{namespace: shop, publish: [in*], stages: [a/b], topics: [a.*.>]}]
+              quota: {publish: 20MiB}
+            ---
+            kind: Issuer
+            metadata: {name: corp}
+            spec: {issuer: https://example.org, audience: h, roles: [{claim: a, value: b, role: c}]}
             """;
 
     private static final List<String> PIECES =

@@ -12,8 +12,11 @@ import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.PlannedChange;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeProfile;
+import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject;
 import java.nio.file.Files;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +42,7 @@ class PlanTranscriptTest {
     private int requests;
 
     @ParameterizedTest
-    @ValueSource(strings = {"streams", "groups", "branches", "problems"})
+    @ValueSource(strings = {"streams", "groups", "branches", "problems", "roles", "quotas"})
     void printsWhatIsWritten(String name) throws Exception {
         Path file = DIR.resolve(name + ".txt");
         String written = Files.readString(file);
@@ -69,6 +73,7 @@ class PlanTranscriptTest {
         return switch (words.removeFirst()) {
             case "node" -> node(words.getFirst());
             case "plan", "apply" -> change(text, options(words), commandLine.startsWith("apply"));
+            case "upgrade" -> upgrade();
             case "delete" -> delete(words);
             case "get" -> get(ObjectRef.parse(words.getFirst()));
             default -> throw new IllegalArgumentException(commandLine);
@@ -77,8 +82,15 @@ class PlanTranscriptTest {
 
     private String node(String number) {
         NodeId id = new NodeId(Integer.parseInt(number));
-        apply(new NodeStarted(new UUID(1, 1), id, "host:7400", new UUID(2, id.value()), 1, 1_000));
+        var versions = new NodeVersions("", FeatureLevel.ACCESS, 1);
+        var profile = new NodeProfile("host:7400", "", "", new TreeMap<>(), versions);
+        apply(new NodeStarted(new UUID(1, 1), id, profile, new UUID(2, id.value()), 1, 1, 1_000));
         return state.nodes().size() + " nodes\n";
+    }
+
+    private String upgrade() {
+        apply(new MetadataCommand.RaiseLevel(state.clusterId(), FeatureLevel.ACCESS, 1_000));
+        return "level " + state.featureLevel() + "\n";
     }
 
     private static ChangeSet.Options options(List<String> words) {
