@@ -129,6 +129,7 @@ class MembershipCodecTest {
                         new MetadataOutcome.LearnersSet(List.of(GROUP), refusals),
                         new MetadataOutcome.CaughtUpReported(0),
                         new MetadataOutcome.LevelRaised(1, 300),
+                        new MetadataOutcome.AccessChanged(1L << 43, true),
                         new MetadataOutcome.RecoveryForced(terms));
         Set<Class<?>> seen = new HashSet<>();
         for (MetadataOutcome outcome : outcomes) {
