@@ -26,7 +26,7 @@ public record ReleasedBuild(String commit, int level, String refusal) {
 
     /** The last released version with the feature level before today's. */
     public static final ReleasedBuild PREVIOUS =
-            new ReleasedBuild("aa437a39", 6, "this build knows levels up to 6");
+            new ReleasedBuild("0b783939", 7, "this build knows levels up to 7");
 
     private static final int IMPOSSIBLE = 3;
 
