@@ -12,6 +12,7 @@ import io.hadron.server.api.ServingWatch;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.logging.StandardError;
+import io.hadron.server.metrics.AccessGauges;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.network.NetworkContext;
 import io.hadron.server.network.NetworkServer;
@@ -315,6 +316,7 @@ public final class HadronNode implements AutoCloseable {
                 "hadron.cluster.feature.level",
                 "The cluster's feature level",
                 () -> controller.metadata().featureLevel());
+        AccessGauges.register(metrics, controller::metadata);
         LevelWatch.tell(controller.metadata());
     }
 

@@ -1,7 +1,6 @@
 package io.hadron.core.cluster.machine;
 
 import io.hadron.core.cluster.AccessCommand.SweepExpired;
-import io.hadron.core.cluster.AccessView;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
@@ -75,11 +74,8 @@ public final class Expiry {
     }
 
     private static Stream<TokenInfo> tokens(MetadataView view, long nowMs) {
-        AccessView access = view.access();
-        boolean crowded =
-                access.tokens().size() + access.sessions().size() > AccessLimits.MAX_SECRETS / 2
-                        || access.credentialBytes() > AccessLimits.credentialRoom(view) / 2;
+        boolean crowded = AccessLimits.fill(view) > 0.5;
         long before = nowMs - (crowded ? SHORT_GRACE_MS : TOKEN_GRACE_MS);
-        return access.tokens().stream().filter(token -> token.isExpired(before));
+        return view.access().tokens().stream().filter(token -> token.isExpired(before));
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.state;
 
+import io.hadron.core.cluster.AccessView;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
@@ -42,6 +43,15 @@ public final class AccessLimits {
     /** The bytes that users, tokens and sessions may take. */
     public static long credentialRoom(MetadataView view) {
         return Math.min(72L << 20, smallestHeap(view) / 4);
+    }
+
+    /** The used part of the room for tokens and sessions, by the limit that is nearer. */
+    public static double fill(MetadataView view) {
+        AccessView access = view.access();
+        int secrets = access.tokens().size() + access.sessions().size();
+        return Math.max(
+                (double) secrets / MAX_SECRETS,
+                (double) access.credentialBytes() / credentialRoom(view));
     }
 
     /** The bytes that roles and issuers may take. */
