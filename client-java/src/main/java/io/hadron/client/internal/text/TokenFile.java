@@ -43,11 +43,11 @@ public final class TokenFile implements Supplier<String> {
             piped = pipe ? token : null;
             return token;
         } catch (NoSuchFileException e) {
-            throw unusable("it does not exist", e);
+            throw unusable("it does not exist");
         } catch (AccessDeniedException e) {
-            throw unusable("this user may not read it", e);
+            throw unusable("this user may not read it");
         } catch (IOException e) {
-            throw unusable(String.valueOf(e.getMessage()), e);
+            throw unusable(String.valueOf(e.getMessage()));
         }
     }
 
@@ -78,7 +78,13 @@ public final class TokenFile implements Supplier<String> {
         return token;
     }
 
-    private UncheckedIOException unusable(String why, IOException cause) {
-        return new UncheckedIOException("cannot use the token file " + file + ": " + why, cause);
+    /**
+     * People give the token in place of its file, so neither the message nor a cause repeats one.
+     */
+    private UncheckedIOException unusable(String why) {
+        String text =
+                ("cannot use the token file " + file + ": " + why)
+                        .replaceAll("(hadron_|eyJ)[\\w.-]{40,}", "(a token, not a file name)");
+        return new UncheckedIOException(text, new IOException(text));
     }
 }
