@@ -1,4 +1,6 @@
-# Three nodes on one machine. The first time:
+# Three nodes on one machine. They need a secret, the same in every later command:
+#   export HADRON_CLUSTER_SECRET=$(openssl rand -hex 32)
+# Everybody who reaches their ports may do everything, unless you add secure.yaml. The first time:
 #   HADRON_BOOTSTRAP=true docker compose -f deploy/docker/compose.yaml up
 # and from then on without HADRON_BOOTSTRAP: a first node that has lost its volume must not begin a second cluster. To replace it,
 # let it join the others: HADRON_JOIN=node-2:7401,node-3:7402 docker compose -f deploy/docker/compose.yaml up -d node-1
@@ -19,7 +21,8 @@ x-node: &node
   stop_grace_period: 30s
 
 x-settings: &settings
-  HADRON_CLUSTER_SECRET: ${HADRON_CLUSTER_SECRET:-change-this-secret}
+  HADRON_CLUSTER_SECRET: ${HADRON_CLUSTER_SECRET:?set it to 32 or more random characters; for a cluster that ran without it, see In containers in docs/guide/cluster.md}
+  HADRON_CLUSTER_OTHER_SECRET:
   HADRON_LISTEN_ADVERTISED_HOST: ${HADRON_ADVERTISED:-localhost}
 
 services:

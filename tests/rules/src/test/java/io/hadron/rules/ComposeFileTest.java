@@ -3,6 +3,8 @@ package io.hadron.rules;
 import static io.hadron.rules.Project.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.model.SecurityMode;
+import io.hadron.server.certs.CertificateFolder;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.ServerConfig;
 import java.io.IOException;
@@ -25,7 +27,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  */
 class ComposeFileTest {
     private static final Path FILE = ROOT.resolve("deploy/docker/compose.yaml");
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+):-([^}]*)}");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+):[-?]([^}]*)}");
 
     private final Map<String, ServerConfig> nodes = new LinkedHashMap<>();
     private Map<String, Object> services = Map.of();
@@ -38,7 +40,7 @@ class ComposeFileTest {
 
     private void read(Map<String, String> shell) throws IOException {
         Map<String, Object> all =
-                map(new Load(LoadSettings.builder().build()).loadFromString(text(shell)));
+                map(new Load(LoadSettings.builder().build()).loadFromString(text(FILE, shell)));
         services = map(all.get("services"));
         volumes = map(all.get("volumes"));
         services.forEach((name, service) -> {
@@ -53,8 +55,8 @@ class ComposeFileTest {
         });
     }
 
-    private static String text(Map<String, String> shell) throws IOException {
-        Matcher variables = VARIABLE.matcher(Files.readString(FILE));
+    private static String text(Path file, Map<String, String> shell) throws IOException {
+        Matcher variables = VARIABLE.matcher(Files.readString(file));
         return variables.replaceAll(found ->
                 Matcher.quoteReplacement(shell.getOrDefault(found.group(1), found.group(2))));
     }
@@ -116,6 +118,34 @@ class ComposeFileTest {
         services.forEach((name, service) -> {
             assertThat(map(service).get("volumes")).isEqualTo(List.of(name + ":/data"));
             assertThat(volumes).containsKey(name);
+        });
+    }
+
+    @Test
+    void theSecretHasNoDefault() throws IOException {
+        assertThat(Files.readString(FILE))
+                .contains("HADRON_CLUSTER_SECRET: ${HADRON_CLUSTER_SECRET:?");
+    }
+
+    @Test
+    void theSecondFileSecuresEveryNode() throws IOException {
+        String text = text(FILE.resolveSibling("secure.yaml"), Map.of("HADRON_CERTS", "/mine"));
+        Map<String, Object> secured =
+                map(
+                        map(new Load(LoadSettings.builder().build()).loadFromString(text))
+                                .get("services"));
+        assertThat(secured.keySet()).isEqualTo(services.keySet());
+        CertificateFolder folder = new CertificateFolder(Path.of("/certs"));
+        secured.forEach((name, service) -> {
+            Map<String, String> environment = new LinkedHashMap<>();
+            map(map(service).get("environment"))
+                    .forEach((key, value) -> environment.put(key, value.toString()));
+            ServerConfig config = ConfigLoader.fromEnvironment(environment);
+            String host = nodes.get(name).listen().hostForClients();
+            assertThat(config.security().mode()).isEqualTo(SecurityMode.REQUIRED);
+            assertThat(config.listen().tls().certificate()).isEqualTo(folder.nodeCertificate(host));
+            assertThat(config.listen().tls().key()).isEqualTo(folder.nodeKey(host));
+            assertThat(map(service).get("volumes")).isEqualTo(List.of("/mine:/certs:ro"));
         });
     }
 }
