@@ -1,4 +1,4 @@
-# Three nodes. See "Kubernetes" in docs/guide/install.md for the secret and the first start.
+# Three nodes. See "Kubernetes" in docs/guide/install.md for the secrets and the first start.
 apiVersion: v1
 kind: Service
 metadata:
@@ -62,6 +62,9 @@ spec:
                 export HADRON_CLUSTER_BOOTSTRAP=false
                 export HADRON_CLUSTER_JOIN=hadron-0.$domain:7400,hadron-1.$domain:7400,hadron-2.$domain:7400
               fi
+              if [ "${HADRON_SECURITY_MODE:-open}" != open ]; then
+                export HADRON_LISTEN_TLS_CERTIFICATE=/tls/tls.crt HADRON_LISTEN_TLS_KEY=/tls/tls.key
+              fi
               exec hadron server start
           env:
             - name: NAMESPACE
@@ -73,9 +76,16 @@ spec:
             - name: HADRON_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: hadron, key: secret}
+            - name: HADRON_CLUSTER_OTHER_SECRET
+              valueFrom:
+                secretKeyRef: {name: hadron, key: otherSecret, optional: true}
+            - name: HADRON_SECURITY_MODE
+              valueFrom:
+                secretKeyRef: {name: hadron, key: mode, optional: true}
           ports:
             - {name: broker, containerPort: 7400}
             - {name: admin, containerPort: 7480}
+          # These pages answer without TLS and without a token in every mode.
           startupProbe:
             httpGet: {path: /health, port: admin}
             periodSeconds: 2
@@ -94,6 +104,12 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            # No subPath: it would hide renewed certificates.
+            - {name: tls, mountPath: /tls, readOnly: true}
+      volumes:
+        - name: tls
+          # Only an open node starts without it. 288 is the file mode 0440.
+          secret: {secretName: hadron-tls, optional: true, defaultMode: 288}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -6,6 +6,11 @@ rule_files: [alerts.yaml]
 
 scrape_configs:
   - job_name: hadron
+    # For secured nodes: hadron token create prometheus --role viewer --save hadron.token
+    # Prometheus must be able to read both files, and each target must be a name in its node's certificate.
+    #scheme: https
+    #tls_config: {ca_file: ca.pem}
+    #authorization: {credentials_file: hadron.token}
     static_configs:
       - targets: ["localhost:7480"]
     # In Kubernetes, use this in place of static_configs:

@@ -7,12 +7,18 @@ node:
   # Set this to false after the first start: a missing mount is then an error, not a new node.
   create: true
 
-# Clients. There are no users or TLS yet, so open the port only to a network that you trust.
+# Without this line, everybody who reaches a port may do everything. With it, the first start writes a token to
+# /var/lib/hadron/admin-token. To secure a running cluster, see docs/guide/security.md.
+#security: {mode: required}
+
+# Clients.
 listen:
   host: 127.0.0.1
   port: 7400
   # With host 0.0.0.0, name the host that clients connect to.
   #advertisedHost: broker-1.example.org
+  # Files from "hadron certs create" or your own authority. The user hadron must be able to read them.
+  #tls: {certificate: /etc/hadron/node.pem, key: /etc/hadron/node.key}
 
 # HTTP: /health, /ready and /metrics.
 admin:
