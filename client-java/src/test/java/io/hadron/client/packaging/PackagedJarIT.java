@@ -65,12 +65,45 @@ class PackagedJarIT {
                             "META-INF/licenses/Apache-2.0.txt",
                             "META-INF/licenses/netty.txt",
                             "META-INF/licenses/protobuf.txt",
-                            "META-INF/native/libio_hadron_shaded_netty_transport_native_epoll_x86_64.so");
+                            "META-INF/native/libio_hadron_shaded_netty_transport_native_epoll_x86_64.so",
+                            "META-INF/native/libio_hadron_shaded_netty_tcnative_linux_x86_64.so",
+                            "META-INF/native/libio_hadron_shaded_netty_tcnative_linux_aarch_64.so",
+                            "META-INF/native/libio_hadron_shaded_netty_tcnative_osx_x86_64.jnilib",
+                            "META-INF/native/libio_hadron_shaded_netty_tcnative_osx_aarch_64.jnilib",
+                            "META-INF/native/io_hadron_shaded_netty_tcnative_windows_x86_64.dll");
         }
     }
 
     @Test
     void worksWithoutJvmFlagsAndWithoutWarnings(@TempDir Path folder) throws Exception {
+        try (FakeBroker broker = new FakeBroker().stream("shop/one", 1)) {
+            assertThat(run(folder, PlainProgram.class.getName(), broker.url()))
+                    .contains("read 600");
+        }
+    }
+
+    @Test
+    void usesBoringSslWhereNativeAccessIsAllowedAndElseTheJdk(@TempDir Path folder)
+            throws Exception {
+        try (FakeBroker broker = new FakeBroker();
+                TlsRelay relay = new TlsRelay(folder, URI.create(broker.url()).getPort())) {
+            String program = TlsProgram.class.getName();
+            String authority = relay.certificate().toString();
+            assertThat(run(folder, program, relay.url(), authority))
+                    .contains("connected with the JDK");
+            assertThat(
+                            run(
+                                    folder,
+                                    "--enable-native-access=ALL-UNNAMED",
+                                    program,
+                                    relay.url(),
+                                    authority))
+                    .contains("connected with BoringSSL");
+        }
+    }
+
+    /** Runs Java with the jar, and returns its output. Standard error must stay empty. */
+    private static String run(Path folder, String... arguments) throws Exception {
         List<String> classPath =
                 new ArrayList<>(List.of(jar().toString(), testClasses().toString()));
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
@@ -80,26 +113,25 @@ class PackagedJarIT {
         }
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
-        try (FakeBroker broker = new FakeBroker().stream("shop/one", 1)) {
-            Process program =
-                    new ProcessBuilder(
-                                    Path.of(System.getProperty("java.home"), "bin", "java")
-                                            .toString(),
-                                    "-cp",
-                                    String.join(File.pathSeparator, classPath),
-                                    PlainProgram.class.getName(),
-                                    broker.url())
-                            .redirectOutput(out.toFile())
-                            .redirectError(err.toFile())
-                            .start();
-            try {
-                assertThat(program.waitFor(90, TimeUnit.SECONDS)).isTrue();
-            } finally {
-                program.destroyForcibly();
-            }
-            assertThat(Files.readString(err, StandardCharsets.UTF_8)).isEmpty();
-            assertThat(Files.readString(out, StandardCharsets.UTF_8)).contains("read 600");
-            assertThat(program.exitValue()).isZero();
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-cp",
+                                String.join(File.pathSeparator, classPath)));
+        command.addAll(List.of(arguments));
+        Process program =
+                new ProcessBuilder(command)
+                        .redirectOutput(out.toFile())
+                        .redirectError(err.toFile())
+                        .start();
+        try {
+            assertThat(program.waitFor(90, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            program.destroyForcibly();
         }
+        assertThat(Files.readString(err, StandardCharsets.UTF_8)).isEmpty();
+        assertThat(program.exitValue()).isZero();
+        return Files.readString(out, StandardCharsets.UTF_8);
     }
 }
