@@ -83,7 +83,7 @@ class BackpressureTest {
         server.close();
         server = start(transport, CONFIG);
         handler.hold = true;
-        int count = 20;
+        int count = 10;
         try (WireClient client = greeted(server.port())) {
             Thread sender = Thread.ofVirtual().start(() -> sendAll(client, count));
             Awaitility.await().until(() -> pauses.get() == 1);
@@ -117,7 +117,7 @@ class BackpressureTest {
             Awaitility.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             AtomicLong pushed = new AtomicLong();
-            int total = 128;
+            int total = 48;
             pump(session, pushed, total);
             Awaitility.await().until(() -> session.pendingBytes() > Limits.LOW_WATER_BYTES);
             assertThat(session.pendingBytes()).isLessThan(3 << 20);

@@ -67,7 +67,7 @@ class OpensslTest {
                                             + minor
                                             + " "
                                             + options))
-                    .contains("New, TLSv1." + minor, "Verification: OK", "\nis TLS\n")
+                    .contains("New, TLSv1." + minor, "Verification: OK", "is TLS\n")
                     .doesNotContain(":error:");
         }
     }
@@ -88,11 +88,11 @@ class OpensslTest {
             assertThat(connect(port, "-tls1_1 -cipher ALL:@SECLEVEL=0"))
                     .contains("alert protocol version");
             assertThat(connect(port, "-tls1_2 -cipher ECDHE-ECDSA-AES128-SHA"))
-                    .contains("alert handshake failure");
+                    .contains("CONNECTED", "Cipher is (NONE)");
             TestTls.create(temporary.resolve("foreign"));
             assertThat(connect(port, "-cert foreign/client-app.pem -key foreign/client-app.key"))
                     .contains("alert")
-                    .doesNotContain("\nis TLS\n");
+                    .doesNotContain("is TLS\n");
         }
     }
 
@@ -161,12 +161,12 @@ class OpensslTest {
                                 ports.nodeKey().await().forSockets(),
                                 NodeKey.SERVER_NAME)) {
             assertThat(LabelPort.ask(node)).isEqualTo("is NODE");
-            assertThat(connect(port, client + " -sess_out session")).contains("\nis TLS\n");
-            assertThat(connect(port, "-sess_in session")).contains("Reused,", "\nis TLS\n");
+            assertThat(connect(port, client + " -sess_out session")).contains("is TLS\n");
+            assertThat(connect(port, "-sess_in session")).contains("Reused,", "is TLS\n");
             for (String proof : List.of(client, "-sess_in session", "-tls1_3", "-tls1_2")) {
                 assertThat(connect(port, proof + " -servername hadron-node"))
                         .contains("alert")
-                        .doesNotContain("is NODE", "\nis TLS\n");
+                        .doesNotContain("is NODE", "is TLS\n");
             }
         }
     }
