@@ -99,3 +99,23 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Instances are parked. See hadron pipeline instances {{ $labels.namespace }}/{{ $labels.pipeline }} --parked."
+
+      - alert: HadronCertificateExpires
+        expr: hadron_tls_certificate_due > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.section }} on {{ $labels.instance }} expires soon. Renew it."
+
+      - alert: HadronCertificateExpired
+        expr: hadron_tls_certificate_expiry_timestamp_seconds < time()
+        labels: {severity: critical}
+        annotations:
+          summary: "Clients refuse the expired certificate of {{ $labels.section }} on {{ $labels.instance }}. Renew it."
+
+      - alert: HadronCertificateRefused
+        expr: hadron_tls_files_refused > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the new files of {{ $labels.section }}. Read its log before a restart."

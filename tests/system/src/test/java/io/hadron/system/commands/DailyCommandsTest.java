@@ -183,10 +183,11 @@ class DailyCommandsTest {
         String files =
                 Files.readString(Path.of("../../deploy/prometheus/alerts.yaml"))
                         + Files.readString(Path.of("../../deploy/grafana/hadron.json"));
-        // A single node has no peers. PipelinesTest checks the metrics of stages.
+        // A single node has no peers. PipelinesTest checks the metrics of stages, TlsNodeTest those
+        // of TLS.
         assertThat(metrics().lines().map(line -> line.split("[ {]")[0]).distinct())
                 .containsAll(
-                        Pattern.compile("hadron_(?!peer_up|stage_parked)\\w+")
+                        Pattern.compile("hadron_(?!peer_up|tls_|stage_parked)\\w+")
                                 .matcher(files)
                                 .results()
                                 .map(MatchResult::group)
