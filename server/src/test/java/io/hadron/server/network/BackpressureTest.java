@@ -101,7 +101,7 @@ class BackpressureTest {
         }
     }
 
-    private static void sendAll(WireClient client, int count) {
+    static void sendAll(WireClient client, int count) {
         try {
             for (int i = 1; i <= count; i++) {
                 client.send(FrameKind.REQUEST, Method.PRODUCE, i, null, new byte[1 << 20]);

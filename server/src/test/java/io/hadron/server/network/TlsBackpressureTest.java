@@ -11,6 +11,7 @@ import io.hadron.server.session.Session;
 import io.hadron.server.tls.TestTls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -52,6 +53,23 @@ class TlsBackpressureTest extends BackpressureTest {
         client.hello(1, 1);
         client.welcome();
         return client;
+    }
+
+    @Test
+    void decryptsNothingMoreWhileReadingIsPaused() throws Exception {
+        handler.hold = true;
+        try (WireClient client = greeted(server.port())) {
+            Thread sender = Thread.ofVirtual().start(() -> sendAll(client, 10));
+            Awaitility.await().until(() -> handler.held.size() == 3);
+            Awaitility.await()
+                    .during(Duration.ofMillis(500))
+                    .until(() -> buffers.usedBytes() < 5 << 20);
+            for (int i = 0; i < 10; i++) {
+                Awaitility.await().until(() -> !handler.held.isEmpty());
+                handler.held.remove().release();
+            }
+            sender.join();
+        }
     }
 
     @Test
