@@ -17,9 +17,14 @@ import io.hadron.proto.wire.NodeSetRequest;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.RecoverRequest;
 import io.hadron.proto.wire.Start;
+import io.hadron.proto.wire.TokenCreateRequest;
+import io.hadron.proto.wire.TokenRevokeRequest;
 import io.hadron.proto.wire.TrimRequest;
 import io.hadron.proto.wire.TxQuestion;
 import io.hadron.proto.wire.TxRequest;
+import io.hadron.proto.wire.UserCreateRequest;
+import io.hadron.proto.wire.UserDeleteRequest;
+import io.hadron.proto.wire.UserPasswordRequest;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Target;
 import java.time.Instant;
@@ -48,6 +53,16 @@ record AuditSubject(List<String> objects, String detail) {
                     one(
                             "Stream/" + recover.getStream(),
                             "partition " + recover.getPartition() + "; " + recover.getReason());
+            case TokenCreateRequest token ->
+                    one("Token/" + token.getName(), roles(token.getRolesList()));
+            case TokenRevokeRequest token -> one("Token/" + token.getName(), "");
+            case UserCreateRequest user ->
+                    one("User/" + user.getName(), roles(user.getRolesList()));
+            case UserPasswordRequest user ->
+                    user.getName().isEmpty()
+                            ? new AuditSubject(List.of(), "own password")
+                            : one("User/" + user.getName(), "");
+            case UserDeleteRequest user -> one("User/" + user.getName(), "");
             case TxQuestion question ->
                     one("Transaction/" + TransactionIds.text(question.getId()), "");
             case null, default ->
@@ -58,6 +73,10 @@ record AuditSubject(List<String> objects, String detail) {
 
     private static AuditSubject one(String object, String detail) {
         return new AuditSubject(List.of(object), detail);
+    }
+
+    private static String roles(List<String> names) {
+        return "roles: " + String.join(", ", names);
     }
 
     private static String arguments(@Nullable Object request, MetadataView view) {
