@@ -7,6 +7,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
 import io.hadron.core.cluster.document.Origin;
+import io.hadron.core.cluster.planner.SystemDocuments;
 import io.hadron.core.model.FileText;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
@@ -116,9 +117,13 @@ final class DocumentReader {
         }
         spec.finish();
         fields.finish();
+        // The places of nested fields are known only now.
+        object = object.map(read -> read.withOrigin(new Origin(fields.place(), places)));
+        object.map(SystemDocuments::problem)
+                .ifPresent(found ->
+                        problems.add(found.code(), found.place(), found.message(), found.advice()));
         if (problems.count() == before && object.isPresent()) {
-            // The places of nested fields are known only now.
-            documents.add(object.get().withOrigin(new Origin(fields.place(), places)));
+            documents.add(object.get());
         } else {
             ref.ifPresent(broken::add);
         }
@@ -148,7 +153,10 @@ final class DocumentReader {
                                 ? metadata.text("namespace")
                                 : Optional.of(defaultNamespace.value()),
                         metadata,
-                        Names::namespaceProblem);
+                        text ->
+                                text.equals(NamespaceName.SYSTEM.value())
+                                        ? null
+                                        : Names.namespaceProblem(text));
         metadata.text("namespace");
         Optional<String> own = checkedName("name", name, metadata, Names::objectProblem);
         return namespace.flatMap(in -> own.map(text -> new ObjectRef(kind, in, text)));

@@ -10,6 +10,7 @@ import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.cluster.planner.SystemDocuments;
 import io.hadron.core.model.BuiltInRoles;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
@@ -73,13 +74,20 @@ final class SchemaAnswers {
         Consequences consequences = groups.backlogs().consequences(view, plan);
         problems.addAll(consequences.problems());
         problems.addAll(parsed.problems());
-        problems.addAll(sizes.problems(view, parsed.documents()));
+        problems.addAll(problems(view, parsed.documents()));
         problems.sort(
                 Problem.inOrderOf(
                         request.getFilesList().stream().map(file -> file.getName()).toList()));
         return SchemaWire.plan(plan, consequences)
                 .addAllProblems(SchemaWire.problems(problems))
                 .build();
+    }
+
+    /** The problems that the cluster controller does not look for. */
+    private List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
+        List<Problem> problems = new ArrayList<>(sizes.problems(view, documents));
+        problems.addAll(SystemDocuments.problems(view, documents));
+        return problems;
     }
 
     /** Reports the problems of the documents, without regard to the present schema. */
@@ -98,9 +106,9 @@ final class SchemaAnswers {
         if (!parsed.problems().isEmpty()) {
             throw SchemaWire.rejected(parsed.problems());
         }
-        List<Problem> tooLarge = sizes.problems(metadata.get(), parsed.documents());
-        if (!tooLarge.isEmpty()) {
-            throw SchemaWire.rejected(tooLarge);
+        List<Problem> refused = problems(metadata.get(), parsed.documents());
+        if (!refused.isEmpty()) {
+            throw SchemaWire.rejected(refused);
         }
         return commit(SchemaRequests.changeSet(request, parsed), sender);
     }

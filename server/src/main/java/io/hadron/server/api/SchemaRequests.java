@@ -45,7 +45,7 @@ final class SchemaRequests {
         List<ObjectRef> refs = new ArrayList<>();
         for (io.hadron.proto.wire.ObjectRef object : request.getObjectsList()) {
             refs.add(ref(object));
-            if (!refs.getLast().kind().isAccess()) {
+            if (!refs.getLast().kind().isAccess() && refs.getLast().kind() != Kind.GROUP) {
                 requireOwn(refs.getLast().namespaceName());
             }
         }
@@ -111,19 +111,18 @@ final class SchemaRequests {
 
     private static NamespaceName namespace(String name) throws RequestFailure {
         try {
-            return name.isEmpty() ? NamespaceName.DEFAULT : requireOwn(new NamespaceName(name));
+            return name.isEmpty() ? NamespaceName.DEFAULT : new NamespaceName(name);
         } catch (IllegalArgumentException e) {
             throw new RequestFailure(ErrorCode.INVALID_NAME, String.valueOf(e.getMessage()));
         }
     }
 
-    private static NamespaceName requireOwn(NamespaceName namespace) throws RequestFailure {
+    private static void requireOwn(NamespaceName namespace) throws RequestFailure {
         if (namespace.equals(NamespaceName.SYSTEM)) {
             throw new RequestFailure(
                     ErrorCode.INVALID_NAME,
                     "the namespace " + namespace + " belongs to the broker");
         }
-        return namespace;
     }
 
     private static String requestId(String id) throws RequestFailure {

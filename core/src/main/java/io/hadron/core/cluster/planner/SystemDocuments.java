@@ -1,0 +1,85 @@
+package io.hadron.core.cluster.planner;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.StreamType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for documents of clients in {@code _hadron}. No document may open a way to write there,
+ * as a dead-letter stream or a pipeline would.
+ */
+public final class SystemDocuments {
+    private SystemDocuments() {}
+
+    public static boolean isSystem(ObjectRef ref) {
+        return ref.namespace().equals(NamespaceName.SYSTEM.value());
+    }
+
+    /** Returns the problem of a document in any cluster, or null. */
+    public static @Nullable Problem problem(DesiredObject document) {
+        if (!isSystem(document.ref())) {
+            return null;
+        }
+        if (document instanceof DesiredObject.DesiredStream stream
+                && SystemStreams.READABLE.contains(stream.name())) {
+            DesiredObject.StreamWish wish = stream.wish();
+            if (wish.type() != StreamType.STANDARD) {
+                return fixed(document, "spec.type");
+            }
+            if (wish.partitions() != null && wish.partitions() != 1) {
+                return fixed(document, "spec.partitions");
+            }
+            return wish.maxRecordSize().equals(StreamSpec.DEFAULT_MAX_RECORD_SIZE)
+                    ? null
+                    : fixed(document, "spec.maxRecordSize");
+        }
+        if (document instanceof DesiredObject.DesiredGroup group
+                && SystemStreams.READABLE.contains(group.name().sibling(group.spec().stream()))) {
+            return group.spec().deadLetter() == null
+                    ? null
+                    : new Problem(
+                            ProblemCode.INVALID_VALUE,
+                            document.origin().of("spec.deadLetter"),
+                            document.ref()
+                                    + ": a group of a system stream cannot have dead letters",
+                            "leave spec.deadLetter out");
+        }
+        return new Problem(
+                ProblemCode.INVALID_NAME,
+                document.origin().of("metadata.name"),
+                document.ref() + ": the namespace _hadron belongs to the broker",
+                "choose another namespace; this one takes only the retention and the groups of events, audit and metrics");
+    }
+
+    /** Returns a problem for each document that would change the replicas of a system stream. */
+    public static List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
+        List<Problem> problems = new ArrayList<>();
+        for (DesiredObject document : documents) {
+            if (document instanceof DesiredObject.DesiredStream stream && isSystem(stream.ref())) {
+                SchemaObject.StreamInfo now = view.stream(stream.name());
+                Integer replicas = stream.wish().replicas();
+                if (now != null && replicas != null && replicas != now.spec().replicas()) {
+                    problems.add(fixed(document, "spec.replicas"));
+                }
+            }
+        }
+        return problems;
+    }
+
+    private static Problem fixed(DesiredObject document, String field) {
+        return new Problem(
+                ProblemCode.INVALID_VALUE,
+                document.origin().of(field),
+                document.ref() + ": only the retention of a system stream can be changed",
+                "leave " + field + " out");
+    }
+}
