@@ -94,6 +94,10 @@ public final class Api {
         return handlers.audit;
     }
 
+    public SystemStreamUse systemStreams() {
+        return handlers.system;
+    }
+
     /** Admits a client. The protocol must close the connection when the client is gone. */
     public ApiConnection connect(Caller caller) {
         ApiConnection connection = new ApiConnection(this, caller);

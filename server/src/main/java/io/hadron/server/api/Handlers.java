@@ -22,6 +22,7 @@ final class Handlers {
     final FreshMetadata fresh;
     final AuditQueue audit = new AuditQueue();
     final DoorAudit door;
+    final SystemStreamUse system;
     final ProduceRequests produce;
     final ReadRequests read;
     final TransactionRequests transact;
@@ -52,6 +53,7 @@ final class Handlers {
         this.metadata = metadata;
         this.door = new DoorAudit(audit, metadata);
         this.fresh = new FreshMetadata(node.controller());
+        this.system = new SystemStreamUse(metadata, fresh, commands, watch);
         PartitionLookup lookup = new PartitionLookup(partitions, metadata);
         BatchChecks checks =
                 new BatchChecks(

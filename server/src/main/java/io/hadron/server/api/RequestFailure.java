@@ -11,7 +11,7 @@ public final class RequestFailure extends Exception {
     @SuppressWarnings("serial") // messages of protobuf are serializable
     private final Failure failure;
 
-    RequestFailure(Failure failure) {
+    public RequestFailure(Failure failure) {
         super(failure.getMessage());
         this.failure = failure;
     }
@@ -20,7 +20,7 @@ public final class RequestFailure extends Exception {
         this(Failures.of(code, message));
     }
 
-    Failure failure() {
+    public Failure failure() {
         return failure;
     }
 }

@@ -61,7 +61,11 @@ final class Table {
             Reading<Q, R> reading,
             Function<R, Needs> needs,
             Answer<R, A> answer) {
-        Handler<R, A> handler = (node, call) -> call.reply().answer(answer.to(node, call));
+        Handler<R, A> handler =
+                (node, call) -> {
+                    node.system.before(call.request());
+                    call.reply().answer(answer.to(node, call));
+                };
         return add(new Unary<>(name, parser, Mode.BLOCKING, new Steps<>(reading, needs, handler)));
     }
 
