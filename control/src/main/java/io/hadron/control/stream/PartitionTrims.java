@@ -2,6 +2,7 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.Retention;
 import io.hadron.core.partition.Intent;
 import io.hadron.storage.RetentionPolicy;
@@ -83,6 +84,11 @@ final class PartitionTrims {
     }
 
     private void retain(long from) {
+        if (partition.isServing() && partition.place().name().equals(SystemStreams.EVENTS)) {
+            // The last record tells the next leader where to continue.
+            before(Math.min(from, partition.lastRecordOffset()), _ -> {});
+            return;
+        }
         trimAsLeader(from);
         PartitionParticipant participant = partition.participantOrNull();
         if (participant != null) {

@@ -267,6 +267,16 @@ public final class StreamController implements LogListener {
         return services.logs().reader().read(log, from, end, maxBytes, then);
     }
 
+    /** The last committed offset that is not the start of a term, or -1 if the log has none. */
+    public long lastRecordOffset() {
+        long end = log.committedEnd();
+        long offset = end - 1;
+        while (offset >= log.lowMark() && log.controlOffsetsFrom(offset) == end - offset) {
+            offset--;
+        }
+        return offset < log.lowMark() ? -1 : offset;
+    }
+
     /**
      * Finds the first offset whose record has this timestamp or a later one.
      *
