@@ -112,6 +112,29 @@ public final class BrokerMetrics implements AutoCloseable {
                 .register(registry);
     }
 
+    /** Samples the main meters. May wait for the shards, as a scrape does. */
+    public NodeFigures figures() {
+        Map<String, Long> gauges =
+                Map.of(
+                        "connections",
+                        network.connections(),
+                        "diskUsedBytes",
+                        value("hadron.store.disk.used.bytes"),
+                        "diskFreeBytes",
+                        value("hadron.store.disk.free.bytes"),
+                        "residentBytes",
+                        value("process.resident.memory.bytes"));
+        return new NodeFigures(
+                new NodeFigures.Row("", streams.totals(), gauges),
+                byStream.rows(),
+                lag.rows(),
+                pipelines.rows());
+    }
+
+    private long value(String gauge) {
+        return (long) registry.get(gauge).gauge().value();
+    }
+
     /** All meters as Prometheus text. */
     public String scrape() {
         return registry.scrape();

@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,17 @@ final class GroupLagCollector implements MultiCollector {
                                         all.size() - shown.size(), Labels.EMPTY, null))
                         .build();
         return MetricSnapshots.of(messages.build(), seconds.build(), omitted);
+    }
+
+    List<NodeFigures.Row> rows() {
+        return sample().stream().map(GroupLagCollector::row).toList();
+    }
+
+    private static NodeFigures.Row row(GroupLag lag) {
+        return new NodeFigures.Row(
+                "Group/" + lag.namespace() + "/" + lag.group(),
+                Map.of(),
+                Map.of("lag", lag.messages(), "lagMs", lag.millis()));
     }
 
     private List<GroupLag> sample() {

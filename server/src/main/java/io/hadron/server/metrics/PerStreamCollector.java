@@ -66,12 +66,40 @@ public final class PerStreamCollector implements MultiCollector {
         return totals.computeIfAbsent(stream, _ -> new StreamTotals());
     }
 
-    @Override
-    public MetricSnapshots collect() {
+    List<NodeFigures.Row> rows() {
+        return held().stream().map(this::row).toList();
+    }
+
+    private NodeFigures.Row row(HeldStream stream) {
+        StreamTotals own = of(stream.id());
+        return new NodeFigures.Row(
+                "Stream/" + stream.namespace() + "/" + stream.name(),
+                Map.of(
+                        "recordsIn",
+                        own.recordsIn.sum(),
+                        "bytesIn",
+                        own.bytesIn.sum(),
+                        "recordsOut",
+                        own.recordsOut.sum(),
+                        "bytesOut",
+                        own.bytesOut.sum(),
+                        "deadLetters",
+                        own.deadLetters.sum()),
+                stream.bytes() == 0 ? Map.of() : Map.of("sizeBytes", stream.bytes()));
+    }
+
+    /** Returns the streams of this node, and forgets the totals of all others. */
+    private List<HeldStream> held() {
         Set<Long> gone = new HashSet<>(totals.keySet());
         List<HeldStream> all = source.get();
         all.forEach(stream -> gone.remove(stream.id()));
         gone.forEach(totals::remove);
+        return all;
+    }
+
+    @Override
+    public MetricSnapshots collect() {
+        List<HeldStream> all = held();
         List<HeldStream> shown =
                 all.stream()
                         .sorted(Comparator.comparingLong(HeldStream::bytes).reversed())

@@ -149,6 +149,40 @@ public final class PipelineCollector implements MultiCollector {
                 histogram());
     }
 
+    /** A stage keeps its counters while this node leads none of its partitions. */
+    List<NodeFigures.Row> rows() {
+        Map<String, NodeFigures.Row> rows = new HashMap<>();
+        for (var pipeline : source.get().entrySet()) {
+            for (PipelineFigures part : pipeline.getValue()) {
+                for (StageFigures stage : part.getStagesList()) {
+                    Map<String, Long> gauges =
+                            row(rows, pipeline.getKey(), stage.getName()).gauges();
+                    gauges.merge("waiting", stage.getWaiting(), Long::sum);
+                    gauges.merge("running", stage.getInFlight(), Long::sum);
+                    gauges.merge("parked", stage.getParked(), Long::sum);
+                }
+            }
+        }
+        durations.forEach((attempts, counts) -> {
+            long ended = IntStream.range(0, SECONDS.length).mapToLong(counts::get).sum();
+            row(rows, attempts.pipeline, attempts.stage)
+                    .counters()
+                    .put(attempts.done ? "done" : "failed", ended);
+        });
+        return List.copyOf(rows.values());
+    }
+
+    private static NodeFigures.Row row(
+            Map<String, NodeFigures.Row> rows, String pipeline, String stage) {
+        return rows.computeIfAbsent(
+                "Pipeline/" + pipeline + "/" + stage,
+                name ->
+                        new NodeFigures.Row(
+                                name,
+                                new HashMap<>(Map.of("done", 0L, "failed", 0L)),
+                                new HashMap<>()));
+    }
+
     private static Labels labels(String pipeline) {
         int slash = pipeline.indexOf('/');
         return Labels.of(

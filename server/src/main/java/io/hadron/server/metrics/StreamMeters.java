@@ -1,5 +1,6 @@
 package io.hadron.server.metrics;
 
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Meters of records: produced, delivered to readers and consumers, and settled by groups. */
@@ -50,6 +51,24 @@ public final class StreamMeters {
     private static LongAdder tail(BrokerMetrics metrics, String result) {
         return metrics.adder(
                 "hadron.tail.reads", "Reads of batches, from memory or not", "result", result);
+    }
+
+    Map<String, Long> totals() {
+        return Map.of(
+                "recordsIn",
+                recordsIn.sum(),
+                "bytesIn",
+                bytesIn.sum(),
+                "recordsOut",
+                recordsOut.sum(),
+                "bytesOut",
+                bytesOut.sum(),
+                "settled",
+                settled.sum(),
+                "redelivered",
+                redelivered.sum(),
+                "deadLetters",
+                deadLettered.sum());
     }
 
     /** A batch was committed. */
