@@ -76,7 +76,7 @@ public final class AuditQueue implements AuditSink {
     }
 
     /**
-     * Removes the oldest records, about so many bytes. Begins with a gap if records are missing.
+     * Removes the oldest records, about {@code maxBytes}. Begins with a gap if records are missing.
      */
     public synchronized List<AuditLine> take(int maxBytes) {
         merger.tick(nanoTime.getAsLong());
@@ -86,10 +86,7 @@ public final class AuditQueue implements AuditSink {
             dropped = 0;
         }
         if (logged > loggedAtLastGap) {
-            taken.add(
-                    gap(
-                            logged - loggedAtLastGap,
-                            "the queue was full; the records are in the node's log"));
+            taken.add(gap(logged - loggedAtLastGap, "the records are in the log of the node"));
             loggedAtLastGap = logged;
         }
         long until = bytes - maxBytes;
@@ -97,6 +94,11 @@ public final class AuditQueue implements AuditSink {
             taken.add(removeOldest());
         }
         return taken;
+    }
+
+    /** Logs records that were taken, but cannot be written. */
+    public synchronized void putAside(List<AuditLine> lines) {
+        lines.forEach(this::giveUp);
     }
 
     /** Queues the repetitions that wait for the end of their minute. */
@@ -108,7 +110,7 @@ public final class AuditQueue implements AuditSink {
     public synchronized void close(List<AuditLine> unwritten) {
         merger.flush();
         closed = true;
-        unwritten.forEach(this::giveUp);
+        putAside(unwritten);
         while (size() > 0) {
             giveUp(removeOldest());
         }

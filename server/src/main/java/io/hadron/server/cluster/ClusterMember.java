@@ -4,6 +4,7 @@ import io.hadron.control.courier.Couriers;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
+import io.hadron.proto.wire.peer.SystemFlush;
 import io.hadron.raft.ClusterController;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.network.NodePorts;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,11 @@ public final class ClusterMember implements AutoCloseable {
     /** Returns the receiver for the peer network. */
     public PeerEvents peerEvents() {
         return dispatch;
+    }
+
+    /** Sets the receiver of the messages about system streams. It must return at once. */
+    public void onSystemFlush(BiConsumer<NodeId, SystemFlush> receiver) {
+        dispatch.flushes = receiver;
     }
 
     /** Returns a live view of the cluster, which asks other nodes through the given ports. */

@@ -9,8 +9,10 @@ import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.wire.peer.ClockReading;
 import io.hadron.proto.wire.peer.NodeMessage;
 import io.hadron.proto.wire.peer.StateParts;
+import io.hadron.proto.wire.peer.SystemFlush;
 import io.hadron.server.peer.PeerEvents;
 import io.hadron.server.topic.TopicRouter;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +30,7 @@ final class PeerDispatch implements PeerEvents {
     private final TopicRouter topics;
     private final NodeClock clock;
     private final Supplier<@Nullable MemberParts> parts;
+    volatile BiConsumer<NodeId, SystemFlush> flushes = (_, _) -> {};
 
     PeerDispatch(
             GroupTraffic groups,
@@ -103,6 +106,7 @@ final class PeerDispatch implements PeerEvents {
             case TOPIC -> topics.received(from, message.getTopic());
             case BATCH_PART -> couriers.received(from, message.getBatchPart());
             case BATCH_ANSWER -> couriers.received(from, message.getBatchAnswer());
+            case SYSTEM_FLUSH -> flushes.accept(from, message.getSystemFlush());
             case MESSAGE_NOT_SET ->
                     LOG.debug("node {} sends a message that only newer versions know", from);
         }

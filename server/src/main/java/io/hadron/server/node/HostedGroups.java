@@ -15,11 +15,14 @@ import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.SecurityMode;
+import io.hadron.server.api.Api;
 import io.hadron.server.cluster.ClusterMember;
 import io.hadron.server.cluster.NodeClock;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.peer.PeerGate;
+import io.hadron.server.system.SystemWriters;
 import io.hadron.server.topic.TopicPeers;
 import io.hadron.server.topic.TopicRouter;
 import java.security.SecureRandom;
@@ -40,7 +43,8 @@ record HostedGroups(
         PeerGate peers,
         ArrivalRoom arrivals,
         TopicRouter topics,
-        TrafficObserver traffic) {
+        TrafficObserver traffic,
+        SystemWriters.Host systemHost) {
     /** At most 1/8 of direct memory holds batches between deliveries. */
     private static final int KEPT_SHARE = 8;
 
@@ -74,6 +78,8 @@ record HostedGroups(
                         self, controller::metadata, partitions, couriers.outgoing(), peers);
         LogReader reader =
                 new LogReader(storage.store(), storage.buffers(), storage.diskReads(), traffic);
+        GroupDefinitions definitions =
+                new GroupDefinitions(self, controller::metadata, partitions, couriers.outgoing());
         ReplicaDirector director =
                 NodeGroups.direct(
                         new NodeGroups.Controller(
@@ -96,8 +102,7 @@ record HostedGroups(
                                 config.limits().directMemory().bytes() / KEPT_SHARE,
                                 routes),
                         partitions,
-                        new GroupDefinitions(
-                                self, controller::metadata, partitions, couriers.outgoing()),
+                        definitions,
                         storage.shards());
         TopicRouter topics =
                 topics(new TopicPeers(self, controller::metadata, peers::send), storage, metrics);
@@ -114,7 +119,18 @@ record HostedGroups(
                         topics,
                         clock,
                         storage.timer());
-        return new HostedGroups(director, member, peers, arrivals, topics, traffic);
+        var systemHost =
+                new SystemWriters.Host(
+                        self, controller::metadata, partitions, definitions::publish, peers);
+        return new HostedGroups(director, member, peers, arrivals, topics, traffic, systemHost);
+    }
+
+    /** The writers must be closed before the node hands its partitions over. */
+    SystemWriters writeSystemStreams(Api api, BrokerMetrics metrics, SecurityMode mode) {
+        SystemWriters writers =
+                SystemWriters.begin(systemHost, api, metrics, mode != SecurityMode.OPEN);
+        member.onSystemFlush(writers::received);
+        return writers;
     }
 
     private static TopicRouter topics(

@@ -1,0 +1,62 @@
+package io.hadron.server.system;
+
+import io.hadron.server.api.RequestFailure;
+import io.hadron.server.audit.JsonText;
+import io.hadron.server.metrics.NodeFigures;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes a sample to {@code _hadron/metrics} every ten seconds. While the stream takes none, no
+ * samples pile up: the next one covers a longer interval.
+ */
+final class MetricsWriter implements WriterLoop.Round {
+    private static final Logger LOG = LoggerFactory.getLogger(MetricsWriter.class);
+    private static final long PERIOD_MS = 10_000;
+
+    private final MetricsSampler sampler = new MetricsSampler();
+    private final Supplier<NodeFigures> figures;
+    private final NodeProducer producer;
+    private final RecordSource source;
+    private final LongSupplier nanoTime;
+    private long sampledNanos;
+    private long samples;
+    private @Nullable SystemRecord unwritten;
+
+    MetricsWriter(
+            Supplier<NodeFigures> figures,
+            NodeProducer producer,
+            RecordSource source,
+            LongSupplier nanoTime) {
+        this.figures = figures;
+        this.producer = producer;
+        this.source = source;
+        this.nanoTime = nanoTime;
+        this.sampledNanos = nanoTime.getAsLong();
+    }
+
+    @Override
+    public long run() throws RequestFailure, InterruptedException {
+        long intervalMs = sinceSampleMs();
+        if (unwritten == null && (samples == 0 || intervalMs >= PERIOD_MS)) {
+            long timeMs = System.currentTimeMillis();
+            JsonText data = sampler.sample(figures.get(), timeMs, Math.max(1, intervalMs));
+            sampledNanos += TimeUnit.MILLISECONDS.toNanos(intervalMs);
+            unwritten = source.record("metrics", "m" + ++samples, timeMs, data.toString());
+        }
+        if (unwritten != null && !producer.send(List.of(unwritten))) {
+            LOG.warn("a sample does not fit into _hadron/metrics; raise limits.maxBatch");
+        }
+        unwritten = null;
+        return PERIOD_MS - sinceSampleMs();
+    }
+
+    private long sinceSampleMs() {
+        return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - sampledNanos);
+    }
+}
