@@ -3,19 +3,22 @@ package io.hadron.cli.cluster;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
-import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
-import io.hadron.operations.cluster.ClusterOperations;
+import io.hadron.operations.cluster.AuditTrail;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "audit",
         description = {
-            "List actions that may have lost data: forced recoveries, removed nodes that still"
-                    + " held data, and power failures before all data was synced.",
-            "The newest entries come last. Times are UTC. The cluster keeps the newest 1,000"
-                    + " entries."
+            "List changes, refusals, and actions that may have lost data: forced recoveries, removed"
+                    + " nodes that still held data, and power failures before all data was synced.",
+            "The newest entries come last. Times are UTC. An open cluster keeps changes only after"
+                    + " the first use of --from."
         })
 final class AuditCommand extends CliCommand {
     static final Table TABLE =
@@ -30,13 +33,30 @@ final class AuditCommand extends CliCommand {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "50",
-            description = "Number of entries, the newest ones (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Number of entries, the newest ones (default: ${DEFAULT-VALUE}; with --from: 10000).")
     private int limit = 50;
+
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            description = "Only entries since then: 1h, 2026-03-01T12:00Z, or first.")
+    private @Nullable String from;
+
+    @Option(names = "--all", description = "Also list logins and readers.")
+    private boolean all;
+
+    @Spec private @Nullable CommandSpec self;
 
     @Override
     protected int run(Session session) {
-
-        session.output().rows(ClusterOperations.audit(session, limit), TABLE);
-        return ExitCode.OK;
+        boolean limited =
+                from == null
+                        || Objects.requireNonNull(self)
+                                .commandLine()
+                                .getParseResult()
+                                .hasMatchedOption("--limit");
+        AuditTrail trail = new AuditTrail(session, limited ? limit : AuditTrail.MOST, all);
+        return session.print(from == null ? trail.newest() : trail.since(from), TABLE);
     }
 }

@@ -6,6 +6,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.cluster.AuditTrail;
 import io.hadron.proto.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,6 +86,13 @@ final class Checkup {
                             ? Check.ok("connection", url + ", ready")
                             : Check.warn("connection", url + ", not ready", "hadron wait cluster"));
             versions(status);
+            if (AuditTrail.isUnavailable(status)) {
+                checks.add(
+                        Check.warn(
+                                "audit",
+                                "_hadron/audit has no leader; nodes hold their audit records in memory",
+                                "start its nodes again; hadron cluster status names them"));
+            }
             status.nodes().stream()
                     .filter(ClusterStatus.Node::diskFull)
                     .map(Checkup::fullDisk)

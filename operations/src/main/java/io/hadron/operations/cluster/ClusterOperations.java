@@ -8,7 +8,6 @@ import io.hadron.operations.Call;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.proto.ErrorCode;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -20,14 +19,6 @@ public final class ClusterOperations {
 
     public static ObjectNode status(Call call) {
         return ClusterJson.of(call.admin().status());
-    }
-
-    /** Returns the newest entries of the audit log, the oldest of them first. */
-    public static List<ObjectNode> audit(Call call, int limit) {
-        if (limit < 1) {
-            throw OperationFailure.usage("--limit must be at least 1", "hadron cluster audit");
-        }
-        return call.admin().audit(limit).stream().map(ClusterJson::of).toList();
     }
 
     /** Starts one round of moves. */

@@ -1,0 +1,216 @@
+package io.hadron.operations.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.ClusterStatus;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.data.Peek;
+import io.hadron.operations.data.Starts;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+
+/**
+ * Joins the losses that the metadata keep with the records of {@code _hadron/audit}. The losses
+ * matter most after a disaster, so they are listed even if the stream cannot be read.
+ */
+public final class AuditTrail {
+    /** The most rows of an answer, and the most records that {@link #newest} searches. */
+    public static final int MOST = 10_000;
+
+    private static final String STREAM = "_hadron/audit";
+    private static final Comparator<ObjectNode> BY_TIME = Comparator.comparing(AuditTrail::time);
+
+    private final Call call;
+    private final int limit;
+    private final boolean all;
+    private final PriorityQueue<Found> found =
+            new PriorityQueue<>(
+                    Comparator.comparingLong(Found::timeMs).thenComparingLong(Found::offset));
+    private boolean cut;
+
+    private record Found(long timeMs, long offset, ObjectNode row) {}
+
+    /**
+     * Prepares one listing.
+     *
+     * @param all true = also logins, readers, and requests that changed nothing
+     */
+    public AuditTrail(Call call, int limit, boolean all) {
+        if (limit < 1) {
+            throw OperationFailure.usage("--limit must be at least 1", "hadron cluster audit");
+        }
+        this.call = call;
+        this.limit = Math.min(limit, MOST);
+        this.all = all;
+    }
+
+    /** Returns the newest entries, the oldest of them first. Does not create the stream. */
+    public Report<List<ObjectNode>> newest() {
+        List<ObjectNode> losses = losses(Instant.MIN);
+        try {
+            if (call.admin().get("Stream", "_hadron", "").stream()
+                    .anyMatch(stream -> stream.ref().name().equals("audit"))) {
+                requireLeader();
+                List<Message> records = new Peek(call, STREAM, null).newest(all ? limit + 1 : MOST);
+                records.forEach(this::add);
+                cut |= records.size() >= MOST;
+            }
+            return report(losses);
+        } catch (HadronException | OperationFailure e) {
+            return report(losses)
+                    .withNoteIf(true, "Changes and refusals are left out: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the entries since a time. The report has a failure if the stream cannot be read.
+     *
+     * @param from a time, a duration before now, or {@code first}
+     */
+    public Report<List<ObjectNode>> since(String from) {
+        StartAt start = Starts.parse(call, "--from", from);
+        if (start instanceof StartAt.Offset || start instanceof StartAt.Latest) {
+            throw OperationFailure.usage(
+                    "--from takes a time, a duration or first", "hadron cluster audit --from 1h");
+        }
+        Instant since = start instanceof StartAt.Time(Instant time) ? time : Instant.EPOCH;
+        List<ObjectNode> losses = losses(since);
+        try {
+            requireLeader();
+            new Peek(call, STREAM, null)
+                    .from(
+                            start,
+                            record -> {
+                                // A node that was cut off writes old records late.
+                                if (record.timestamp() >= since.toEpochMilli()) {
+                                    add(record);
+                                }
+                                return true;
+                            });
+            return report(losses);
+        } catch (HadronException | OperationFailure e) {
+            return report(losses)
+                    .withNoteIf(true, "Changes and refusals are missing.")
+                    .withFailure(e);
+        }
+    }
+
+    private List<ObjectNode> losses(Instant since) {
+        return call.admin().audit(limit).stream()
+                .filter(entry -> !entry.time().isBefore(since))
+                .map(ClusterJson::of)
+                .toList();
+    }
+
+    /** Returns true if the stream has lost the majority of its replicas. */
+    public static boolean isUnavailable(ClusterStatus status) {
+        return status.groups().troubles().stream()
+                .filter(trouble -> trouble.group().equals("SPC " + STREAM + "/0"))
+                .anyMatch(trouble -> trouble.state().equals("unavailable"));
+    }
+
+    /** A read would wait for the whole timeout. */
+    private void requireLeader() {
+        if (isUnavailable(call.admin().status())) {
+            throw new OperationFailure(
+                    FailureKind.UNAVAILABLE,
+                    STREAM + " has no leader",
+                    "start its nodes again; hadron cluster status names them");
+        }
+    }
+
+    private void add(Message record) {
+        JsonNode data = data(record);
+        String result = data.path("result").asText();
+        boolean routine =
+                result.equals("UNCHANGED")
+                        || (result.equals("OK") && !data.path("type").asText().equals("change"));
+        if (all || !routine) {
+            found.add(new Found(record.timestamp(), record.offset(), row(data)));
+            keep(limit);
+        }
+    }
+
+    private void keep(int most) {
+        while (found.size() > most) {
+            found.remove();
+            cut = true;
+        }
+    }
+
+    /** Records of the stream never displace a loss. */
+    private Report<List<ObjectNode>> report(List<ObjectNode> losses) {
+        keep(limit - losses.size());
+        List<ObjectNode> rows = new ArrayList<>(losses);
+        while (!found.isEmpty()) {
+            rows.add(found.remove().row());
+        }
+        if (rows.size() > losses.size()) {
+            rows.sort(BY_TIME);
+        }
+        return Report.of(rows)
+                .withNoteIf(
+                        cut,
+                        "Older records are left out. See more with --from and --limit, or all with: hadron peek "
+                                + STREAM
+                                + " --count N");
+    }
+
+    /** A row has the fields of a loss, and then those of the record. */
+    private static ObjectNode row(JsonNode data) {
+        String result = data.path("result").asText();
+        String detail = data.path("detail").asText();
+        long count = data.path("count").asLong();
+        String text =
+                data.path("method").asText()
+                        + " "
+                        + String.join(", ", Json.texts(data.path("objects")));
+        ObjectNode row =
+                Json.object()
+                        .put("time", data.path("time").asText())
+                        .put("version", 0)
+                        .put("by", data.path("caller").asText())
+                        .put("action", data.path("type").asText())
+                        .put(
+                                "text",
+                                (text.strip() + (count > 1 ? " (" + count + " times)" : ""))
+                                        .strip())
+                        .put(
+                                "reason",
+                                result.equals("OK")
+                                        ? detail
+                                        : result + (detail.isEmpty() ? "" : ": " + detail));
+        data.properties().forEach(field -> row.putIfAbsent(field.getKey(), field.getValue()));
+        return row;
+    }
+
+    private static JsonNode data(Message record) {
+        try {
+            return Json.parse(
+                    new String(Objects.requireNonNull(record.value()), StandardCharsets.UTF_8));
+        } catch (JsonProcessingException e) {
+            throw new OperationFailure(
+                    FailureKind.FAILED,
+                    "offset " + record.offset() + " of " + STREAM + " is not JSON",
+                    "look at it with: hadron peek " + STREAM + " --from " + record.offset(),
+                    e);
+        }
+    }
+
+    private static Instant time(ObjectNode row) {
+        return Instant.parse(row.path("time").asText());
+    }
+}
