@@ -18,6 +18,7 @@ import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.Membership;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.quota.Quotas;
 import io.hadron.server.topic.TopicRouter;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,7 @@ public final class Api {
     final boolean onlyReports;
 
     final Handlers handlers;
+    final RoleQuotas roleQuotas;
     final Semaphore waiting = new Semaphore(MAX_WAITING);
     private final Set<ApiConnection> connections = ConcurrentHashMap.newKeySet();
     private final WouldRefuse wouldRefuse = new WouldRefuse(System::currentTimeMillis);
@@ -77,6 +79,7 @@ public final class Api {
         SecurityMode mode = config.security().mode();
         onlyReports = mode == SecurityMode.MIXED;
         policy = mode == SecurityMode.OPEN ? () -> Policy.OPEN : RolePolicy.following(metadata);
+        roleQuotas = new RoleQuotas(new Quotas(), mode, metadata, wouldRefuse);
         watch.onChange(this::metadataChanged);
         watch.onChange(handlers.watches::changed);
         node.cluster().whenAlone(handlers.watches::sendAway);
@@ -102,6 +105,7 @@ public final class Api {
     public ApiConnection connect(Caller caller) {
         ApiConnection connection = new ApiConnection(this, caller);
         connections.add(connection);
+        connection.checkAgain(); // after the add, so that no change of a quota is missed
         return connection;
     }
 
@@ -133,6 +137,10 @@ public final class Api {
 
     public List<ApiConnection> connections() {
         return List.copyOf(connections);
+    }
+
+    public Quotas quotas() {
+        return roleQuotas.quotas();
     }
 
     public WouldRefuse wouldRefuse() {

@@ -17,6 +17,7 @@ import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.quota.ConnectionQuota;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,11 +31,15 @@ public final class ApiConnection implements AutoCloseable {
     private final Api api;
     final Channels channels = new Channels();
     final Checkpoint checkpoint;
+    private final ConnectionQuota quota;
+    private final QuotaCalls quotaCalls;
     private boolean closed;
 
     ApiConnection(Api api, Caller caller) {
         this.api = api;
         this.checkpoint = new Checkpoint(api, caller, channels);
+        this.quota = new ConnectionQuota(api.quotas());
+        this.quotaCalls = new QuotaCalls(this, quota);
     }
 
     public Caller caller() {
@@ -47,8 +52,27 @@ public final class ApiConnection implements AutoCloseable {
         checkAgain();
     }
 
+    /** The protocol asks it before it reads a publish, and passes its news on. */
+    public ConnectionQuota quota() {
+        return quota;
+    }
+
+    /** Returns the refusal if this new connection is beyond its caller's quota; then close it. */
+    public @Nullable Failure excess() {
+        return api.roleQuotas.excess(caller(), quota);
+    }
+
     /** Starts an operation. Takes over the input. */
     public <Q extends MessageLite, A extends MessageLite> void call(
+            Unary<Q, A> operation, Input<Q> input, Reply<A> reply) {
+        if (quota.isLimited()) {
+            quotaCalls.start(operation, input, reply);
+        } else {
+            start(operation, input, reply);
+        }
+    }
+
+    <Q extends MessageLite, A extends MessageLite> void start(
             Unary<Q, A> operation, Input<Q> input, Reply<A> reply) {
         if (operation.mode != Mode.BLOCKING) {
             run(operation, operation.steps, input, reply);
@@ -119,10 +143,13 @@ public final class ApiConnection implements AutoCloseable {
             Needs needs = operation.needs.apply(request);
             checkpoint.require(operation.name(), request, needs);
             api.handlers.door.opened(caller(), operation, request, needs);
+            Feed<A, P> charged =
+                    new QuotaFeed<>(
+                            feed, quota, request, it -> it.equals(channels.feedOf(channel)));
             operation.handler.open(
                     api.handlers,
                     request,
-                    new ClientChannel<>(channels, channel, operation.name(), needs, feed));
+                    new ClientChannel<>(channels, channel, operation.name(), needs, charged));
         } catch (RequestFailure e) {
             feed.end(e.failure());
         } catch (RuntimeException e) {
@@ -162,6 +189,9 @@ public final class ApiConnection implements AutoCloseable {
         if (source != null) {
             source.grant(credit);
         }
+        if (credit.getAdd() < 0 && channels.feedOf(channel) instanceof QuotaFeed<?, ?> leaving) {
+            leaving.flush();
+        }
     }
 
     /** Closes a channel for its client. The action runs after the last push. */
@@ -180,6 +210,7 @@ public final class ApiConnection implements AutoCloseable {
      */
     synchronized void checkAgain() {
         channels.checkAgain(checkpoint);
+        api.roleQuotas.apply(caller(), quota);
     }
 
     /** Closes all channels, because the client is gone. */
@@ -188,5 +219,6 @@ public final class ApiConnection implements AutoCloseable {
         closed = true;
         api.closed(this);
         channels.closeAll();
+        quota.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.hadron.server.api;
 
+import io.hadron.control.session.Feed;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;
@@ -42,6 +43,11 @@ final class Channels {
     @Nullable Source get(long id) {
         Open open = byId.get(id);
         return open == null ? null : open.source;
+    }
+
+    @Nullable Feed<?, ?> feedOf(long id) {
+        Open open = byId.get(id);
+        return open == null ? null : open.channel.feed();
     }
 
     @Nullable Source remove(long id) {

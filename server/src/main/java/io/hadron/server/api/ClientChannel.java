@@ -37,6 +37,10 @@ final class ClientChannel<A, P> implements Feed<A, P> {
         return operation;
     }
 
+    Feed<A, P> feed() {
+        return feed;
+    }
+
     Needs needs() {
         return needs;
     }
@@ -92,6 +96,16 @@ final class ClientChannel<A, P> implements Feed<A, P> {
     @Override
     public void onWritable(Runnable action) {
         feed.onWritable(action);
+    }
+
+    @Override
+    public long quotaBytes(Runnable again) {
+        return feed.quotaBytes(again);
+    }
+
+    @Override
+    public boolean isSlowed() {
+        return feed.isSlowed();
     }
 
     @Override
