@@ -8,6 +8,7 @@ import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.FrameLayout;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
+import io.hadron.server.quota.ConnectionQuota;
 import io.hadron.server.session.Session;
 import io.hadron.server.tls.Protection;
 import io.netty.channel.Channel;
@@ -38,6 +39,7 @@ final class ClientSession implements Session {
     private final ArrayDeque<Runnable> writableActions = new ArrayDeque<>();
 
     private volatile boolean closed;
+    private volatile @Nullable ConnectionQuota quota;
     private volatile String clientName = "";
     private volatile boolean knowsForbidden;
 
@@ -67,6 +69,15 @@ final class ClientSession implements Session {
 
     void clientName(String escaped) {
         clientName = escaped;
+    }
+
+    @Override
+    public void obey(ConnectionQuota given) {
+        quota = given;
+    }
+
+    @Nullable ConnectionQuota quota() {
+        return quota;
     }
 
     void knowsForbidden(boolean knows) {

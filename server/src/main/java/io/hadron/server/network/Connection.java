@@ -49,7 +49,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private volatile boolean paused;
     private boolean gone;
 
-    /** True while the input waits for the answer to HELLO. */
+    /** True while the input waits for the answer to HELLO, or for a quota. */
     private boolean held;
 
     Connection(DuplexChannel channel, NetworkContext context, boolean refusesPlain) {
@@ -69,6 +69,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.dispatch = new FrameDispatch(context, session, account, requests, channels);
         this.reader = new FrameReader(account, channel.alloc(), dispatch, Limits.HELLO_BYTES);
         dispatch.onHandshake(this::handshakeDone);
+        dispatch.onQuotaPaid(this::endHold);
     }
 
     ClientSession session() {
@@ -262,7 +263,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void handshakeDone() {
         reader.limit(context.limits().frameBytes());
         liveness.handshakeDone();
-        if (held) {
+        endHold();
+    }
+
+    private void endHold() {
+        if (held && !gone) {
             held = false;
             liveness.resume();
             readOn();

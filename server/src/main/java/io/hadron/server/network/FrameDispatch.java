@@ -13,6 +13,7 @@ import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.TxBatch;
 import io.hadron.proto.wire.TxRequest;
+import io.hadron.server.quota.ConnectionQuota;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -35,6 +36,7 @@ final class FrameDispatch implements FrameSink {
     private final OpenRequests requests;
     private final OpenRequests channels;
     private final Handshake handshake;
+    private Runnable quotaPaid = () -> {};
 
     FrameDispatch(
             NetworkContext context,
@@ -57,6 +59,20 @@ final class FrameDispatch implements FrameSink {
     @Override
     public boolean takesFrames() {
         return !handshake.isPending() && session.isOpen();
+    }
+
+    void onQuotaPaid(Runnable action) {
+        quotaPaid = () -> session.onLoop(action);
+    }
+
+    @Override
+    public boolean takesPayload(int number) {
+        ConnectionQuota quota = session.quota();
+        Method method = Method.of(number);
+        return quota == null
+                || method == null
+                || !method.waitsForQuota()
+                || !quota.mustPause(quotaPaid);
     }
 
     /** Sends a PING, with the reason if this node cannot work now. */

@@ -98,6 +98,11 @@ final class FrameReader {
             if (stage == Stage.PREFIX && !sink.takesFrames()) {
                 return Progress.HELD;
             }
+            if (stage == Stage.RESERVE
+                    && payloadBytes > 0
+                    && !sink.takesPayload(prefixView.getChar(FrameLayout.METHOD))) {
+                return Progress.HELD;
+            }
             boolean advanced =
                     switch (stage) {
                         case PREFIX -> readPrefix(in);

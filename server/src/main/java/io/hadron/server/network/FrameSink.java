@@ -13,6 +13,11 @@ interface FrameSink {
         return true;
     }
 
+    /** Returns false if a frame with a payload must wait, before memory is reserved for it. */
+    default boolean takesPayload(int method) {
+        return true;
+    }
+
     /**
      * Judges a frame by its head, before memory is allocated for the payload.
      *

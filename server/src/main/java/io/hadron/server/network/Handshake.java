@@ -114,6 +114,7 @@ final class Handshake {
                 .setHeartbeatMs((int) context.network().heartbeat().toMillis())
                 .setServerVersion(greeting.version())
                 .setCaller(caller.caller())
+                .setPublishRate(QuotaPings.start(session, context.handler()))
                 .setExpiresInMs(caller.expiresInMs())
                 .build();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Payload;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
+import io.hadron.server.quota.ConnectionQuota;
 import io.hadron.server.tls.Protection;
 import java.util.List;
 
@@ -26,6 +27,9 @@ public interface Session {
     }
 
     boolean isOpen();
+
+    /** Makes the socket wait for this quota, and tells the client of it. Call before WELCOME. */
+    default void obey(ConnectionQuota quota) {}
 
     /** Answers a request. Takes over one reference of each payload. */
     void respond(Method method, long correlation, MessageLite header, List<Payload> payload);
