@@ -101,13 +101,6 @@ public final class ClusterMember implements AutoCloseable {
         every(REPORT_MS, sizes::tick);
         every(CHECK_MS, leaders::tick);
         every(COURIER_MS, couriers.outgoing()::tick);
-        var sweeper =
-                new ExpirySweeper(
-                        controller::isLeader,
-                        controller::current,
-                        clock::keptFrom,
-                        controller::submit);
-        every(ExpirySweeper.PERIOD_MS, sweeper::tick);
         every(CLOCK_MS, () -> network.states().keySet().forEach(dispatch::tellTime));
         changed(controller.current());
     }

@@ -5,6 +5,8 @@ import io.hadron.core.cluster.AccessCommand.SweepExpired;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.machine.Expiry;
 import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -17,17 +19,23 @@ import org.slf4j.LoggerFactory;
  * @param keptFrom the clock of retention, {@link NodeClock#keptFrom}: one wrong clock must not
  *     remove every token that has an expiry
  */
-record ExpirySweeper(
+public record ExpirySweeper(
         BooleanSupplier leading,
         Supplier<MetadataView> metadata,
         LongUnaryOperator keptFrom,
         CommandSender sender) {
-    static final long PERIOD_MS = 60_000;
+    private static final long PERIOD_MS = 60_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ExpirySweeper.class);
 
     /** A single node believes a jump of its clock only after this time. */
     private static final long DOUBT_MS = Duration.ofHours(1).toMillis();
+
+    public void start(ScheduledExecutorService timer) {
+        var _ =
+                timer.scheduleWithFixedDelay(
+                        this::tick, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+    }
 
     /** Sends one sweep if it is due. The next tick repeats a sweep that has failed. */
     void tick() {

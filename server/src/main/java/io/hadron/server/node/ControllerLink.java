@@ -48,4 +48,9 @@ final class ControllerLink implements CommandSender {
     @Nullable ClusterController orNull() {
         return started;
     }
+
+    boolean isLeader() {
+        ClusterController known = started;
+        return known != null && known.isLeader();
+    }
 }

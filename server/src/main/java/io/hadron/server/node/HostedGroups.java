@@ -18,6 +18,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.server.api.Api;
 import io.hadron.server.cluster.ClusterMember;
+import io.hadron.server.cluster.ExpirySweeper;
 import io.hadron.server.cluster.NodeClock;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
@@ -64,6 +65,8 @@ record HostedGroups(
                 "hadron.clock.ahead.seconds",
                 "How far the clock is ahead of those of the other nodes",
                 clock::aheadSeconds);
+        new ExpirySweeper(controller::isLeader, controller::metadata, clock::keptFrom, controller)
+                .start(storage.timer());
         PeerGate peers = new PeerGate();
         ArrivalRoom arrivals = new ArrivalRoom(config.roomForArrivals().bytes());
         // Streams have their own limits, which are checked first.
