@@ -150,8 +150,8 @@ public enum ErrorCode {
     NOT_AVAILABLE_YET(
             109,
             Kind.FINAL,
-            "This version does not support the feature yet.",
-            "See the list of missing features in the README."),
+            "This version, or the cluster's feature level, does not have the feature.",
+            "If the message names a feature level, run: hadron cluster upgrade"),
     IN_USE(
             110,
             Kind.FINAL,
