@@ -3,10 +3,12 @@ package io.hadron.client.internal.consume;
 import static io.hadron.client.internal.text.YamlText.quoted;
 
 import io.hadron.client.GroupOptions;
+import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,20 @@ final class GroupCreation {
     }
 
     void ensure(GroupOptions options, @Nullable StartAt start) {
-        if (admin.get("Group", stream.namespace(), group).isEmpty()) {
+        if (!isVisible()) {
             admin.apply(ChangeSet.of("subscription", yaml(options, start)));
+        }
+    }
+
+    /** For a hidden group, the refusal of its creation names the right that is missing. */
+    private boolean isVisible() {
+        try {
+            return !admin.get("Group", stream.namespace(), group).isEmpty();
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+            return false;
         }
     }
 
