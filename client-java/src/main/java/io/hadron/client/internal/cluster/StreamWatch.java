@@ -168,6 +168,10 @@ final class StreamWatch {
             stop();
             lane.doubt(stream);
         }
+        if (error.code() == ErrorCode.FORBIDDEN) {
+            // Transactions would go on with the known ids, and retry them as unknown.
+            hidden.run();
+        }
         return refused;
     }
 
@@ -224,13 +228,6 @@ final class StreamWatch {
                 if (error.code() == ErrorCode.UNKNOWN_METHOD) {
                     unsupported = true;
                     stop();
-                    return;
-                }
-                if (error.code() == ErrorCode.FORBIDDEN) {
-                    // Requests with the known ids would be retried as unknown. A look-up by name
-                    // fails at once.
-                    later();
-                    hidden.run();
                     return;
                 }
                 Connection on = connection;
