@@ -29,6 +29,8 @@ import io.hadron.proto.wire.StageOpenRequest;
 import io.hadron.proto.wire.StreamInfo;
 import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.TopicOpenRequest;
+import io.hadron.proto.wire.TrimRequest;
+import io.hadron.proto.wire.TrimResponse;
 import io.hadron.proto.wire.TxOpenRequest;
 import io.hadron.proto.wire.TxPrepareRequest;
 import io.hadron.proto.wire.WatchRequest;
@@ -123,6 +125,43 @@ class SecondProtocolTest {
 
         assertRefused(produce(guest, 2));
         assertThat(produce(owner, 3).value.join().getBaseOffset()).isEqualTo(first + 1);
+    }
+
+    @Test
+    void aWaitingFetchGetsNoRecordsAfterItsRightIsGone() {
+        long end = produce(owner, 1).value.join().getBaseOffset() + 1;
+        Heard<FetchResponse, ?> waiting = new Heard<>(GUEST);
+        guest.call(
+                DataOperations.FETCH,
+                Input.of(
+                        FetchRequest.newBuilder()
+                                .setGroup(orders)
+                                .setOffset(end)
+                                .setMaxWaitMs(60_000)
+                                .build()),
+                waiting);
+
+        deny(Right.CONSUME);
+        produce(owner, 2).value.join();
+
+        assertRefused(waiting);
+        assertThat(waiting.records).isEmpty();
+    }
+
+    @Test
+    void aTrimNamesNoHiddenGroup() {
+        produce(owner, 1).value.join();
+        deny(Right.VIEW);
+
+        TrimResponse trimmed =
+                ask(
+                        guest,
+                        AdminOperations.TRIM,
+                        TrimRequest.newBuilder().setGroup(orders).setBefore(-1).build());
+
+        assertThat(trimmed.getWarningsList().toString())
+                .contains("another object loses")
+                .doesNotContain("billing", "fulfil");
     }
 
     @Test

@@ -107,6 +107,10 @@ public final class Shop {
     }
 
     public static Api api() {
+        return api(Map.of());
+    }
+
+    static Api api(Map<String, String> settings) {
         ClusterSight sight =
                 new ClusterSight() {
                     @Override
@@ -130,7 +134,7 @@ public final class Shop {
                         sight,
                         new TopicRouter(new TopicPeers(NODE, () -> STATE, (_, _) -> {})));
         return new Api(
-                ConfigLoader.fromEnvironment(Map.of()),
+                ConfigLoader.fromEnvironment(settings),
                 node,
                 () -> STATE,
                 new Partitions(),

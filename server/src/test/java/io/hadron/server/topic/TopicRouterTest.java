@@ -70,6 +70,16 @@ class TopicRouterTest {
     }
 
     @Test
+    void noWildcardStandsForTheFirstWordOfASystemTopic() {
+        TopicTrie<String> trie = new TopicTrie<>();
+        List.of(">", "*.a", "_hadron.>", "_hadron.*")
+                .forEach(pattern -> trie.add(pattern, pattern));
+
+        assertThat(trie.matches("_hadron.a")).containsExactlyInAnyOrder("_hadron.>", "_hadron.*");
+        assertThat(trie.matches("_hadrons.a")).containsExactlyInAnyOrder(">", "*.a");
+    }
+
+    @Test
     void aRequestFailsAtOnceWhenItsResponderIsLost() {
         TopicRouter router = routers.getFirst();
         CompletableFuture<Failure> failed = new CompletableFuture<>();
