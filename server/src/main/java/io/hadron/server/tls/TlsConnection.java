@@ -218,6 +218,11 @@ final class TlsConnection extends ChannelDuplexHandler {
             // Netty's message would quote the input, which may hold a token.
             case NotSslRecordException _ -> "it sent bytes that are not TLS";
             case ClosedChannelException _ -> "the connection was closed";
+            case SSLException e
+                    when String.valueOf(e.getMessage())
+                            .matches(".*(_ALERT_|Received fatal alert).*") ->
+                    "the other side gave up, most likely over this node's certificate: "
+                            + e.getMessage();
             default -> failure.getCause() == null ? failure.toString() : reason(failure.getCause());
         };
     }
