@@ -164,18 +164,22 @@ public final class CertsCommand {
             String host = node.name().replace("*", "NAME");
             return """
             Start each node with its own files. For %s:
+              export HADRON_LISTEN_HOST=%s
               export HADRON_LISTEN_TLS_CERTIFICATE=%s
               export HADRON_LISTEN_TLS_KEY=%s
               export HADRON_LISTEN_ADVERTISED_HOST=%s
             For a new cluster also (for a running one, ask hadron cluster secure):
               export HADRON_CLUSTER_SECRET="$(cat %s)"
               export HADRON_SECURITY_MODE=required
-            Clients:
+            Clients, also with a token (the first one is admin-token in the data directory):
               export HADRON_URL=%s
               export HADRON_CA=%s\
             """
                     .formatted(
                             host,
+                            host.equals("localhost") || host.startsWith("127.")
+                                    ? "127.0.0.1"
+                                    : "0.0.0.0",
                             word(node.certificate()),
                             word(node.key()),
                             host,
