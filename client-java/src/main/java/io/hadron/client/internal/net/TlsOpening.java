@@ -95,7 +95,7 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
             if (!handshake.isSuccess()) {
                 exceptionCaught(ctx, handshake.cause());
             } else if (stopTimer()) {
-                ctx.pipeline().addLast(frames);
+                ctx.pipeline().addLast(new PacedWrites(ctx.channel()), frames);
                 ctx.fireChannelActive();
             }
         } else if (event instanceof SslCloseCompletionEvent end && end.isSuccess()) {
