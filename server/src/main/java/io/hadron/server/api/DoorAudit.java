@@ -153,8 +153,14 @@ final class DoorAudit {
         try {
             if (!response.getAnswer().isEmpty()
                     && !JoinBody.parseFrom(request.getBody()).getAsksSession()) {
-                String node = "Node/" + JoinAnswer.parseFrom(response.getAnswer()).getNode();
-                sink.record(AuditEvent.change(caller, method, List.of(node), null));
+                JoinAnswer answer = JoinAnswer.parseFrom(response.getAnswer());
+                String step =
+                        answer.getAdmitted() ? "admitted to the cluster controller" : "registered";
+                changed(
+                        caller,
+                        method,
+                        new AuditSubject(List.of("Node/" + answer.getNode()), step),
+                        null);
             }
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("the handler has read the same bytes", e);
