@@ -174,10 +174,7 @@ public final class AuditTrail {
         String result = data.path("result").asText();
         String detail = data.path("detail").asText();
         long count = data.path("count").asLong();
-        String text =
-                data.path("method").asText()
-                        + " "
-                        + String.join(", ", Json.texts(data.path("objects")));
+        String text = data.path("method").asText() + " " + brief(Json.texts(data.path("objects")));
         ObjectNode row =
                 Json.object()
                         .put("time", data.path("time").asText())
@@ -195,6 +192,12 @@ public final class AuditTrail {
                                         : result + (detail.isEmpty() ? "" : ": " + detail));
         data.properties().forEach(field -> row.putIfAbsent(field.getKey(), field.getValue()));
         return row;
+    }
+
+    private static String brief(List<String> objects) {
+        return objects.size() <= 2
+                ? String.join(", ", objects)
+                : objects.getFirst() + " and " + (objects.size() - 1) + " more";
     }
 
     private static JsonNode data(Message record) {
