@@ -1,0 +1,59 @@
+package io.hadron.operations.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.client.admin.Admin;
+import io.hadron.client.admin.AuditEntry;
+import io.hadron.client.admin.ClusterStatus;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.LocalCall;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AuditTrailTest {
+    private static final AuditEntry LOSS =
+            new AuditEntry(
+                    7, Instant.EPOCH, "forced-recovery", "operator", "shop/orders/0", "fire");
+
+    @Test
+    void lossesAreListedWhenTheStreamHasNoLeader() {
+        try (LocalCall local = LocalCall.start()) {
+            assertThat(new AuditTrail(local, 5, false).since("1h").failure()).isNull();
+            Call call = replacing(Call.class, local, "admin", afterDisaster(local.admin()));
+
+            var newest = new AuditTrail(call, 5, false).newest();
+            assertThat(newest.json()).containsExactly(ClusterJson.of(LOSS));
+            assertThat(newest.notes()).singleElement().asString().contains("has no leader");
+            assertThat(newest.shortfall()).isNull();
+
+            var since = new AuditTrail(call, 5, false).since("first");
+            assertThat(since.json()).containsExactly(ClusterJson.of(LOSS));
+            assertThat(since.shortfall()).isEqualTo(FailureKind.UNAVAILABLE);
+        }
+    }
+
+    private static Admin afterDisaster(Admin real) {
+        var trouble =
+                new ClusterStatus.Trouble(
+                        "SPC _hadron/audit/0", "unavailable", "2", 1, List.of("2"), List.of("2"));
+        var groups = new ClusterStatus.Groups(3, 1, 1, 1, List.of(trouble));
+        var status = new ClusterStatus("c", 1, false, "1", List.of("1"), groups, List.of());
+        return replacing(
+                Admin.class,
+                replacing(Admin.class, real, "status", status),
+                "audit",
+                List.of(LOSS));
+    }
+
+    private static <T> T replacing(Class<T> type, T real, String name, Object answer) {
+        InvocationHandler handler =
+                (_, method, arguments) ->
+                        method.getName().equals(name) ? answer : method.invoke(real, arguments);
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+}

@@ -1,0 +1,131 @@
+package io.hadron.server.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.control.session.Failures;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.ProduceCall;
+import io.hadron.core.model.NodeId;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.server.api.RequestFailure;
+import io.hadron.server.audit.AuditEvent;
+import io.hadron.server.audit.AuditLine;
+import io.hadron.server.audit.AuditQueue;
+import io.hadron.server.metrics.NodeFigures;
+import io.hadron.server.metrics.NodeFigures.Row;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The writers of audit and metrics, against a leader that fails on demand. */
+class WritersTest {
+    private static final RecordSource SOURCE = new RecordSource("/test", new NodeId(1), "p");
+
+    private final Deque<ErrorCode> failures = new ArrayDeque<>();
+    private final List<String> stamps = new ArrayList<>();
+    private final List<String> written = new ArrayList<>();
+    private final List<AuditLine> log = new ArrayList<>();
+    private long ids;
+    private long nanos;
+    private long records;
+    private final NodeProducer producer = new NodeProducer(() -> ++ids, this::lead);
+    private final AuditQueue queue = new AuditQueue(() -> Instant.EPOCH, () -> nanos, log::add);
+    private final AuditWriter audit = new AuditWriter(queue, producer, SOURCE);
+
+    private void lead(ProduceCall call) {
+        stamps.add(
+                call.batch().producerId()
+                        + "/"
+                        + call.batch().baseSequence()
+                        + "+"
+                        + call.batch().count());
+        if (!failures.isEmpty()) {
+            call.answer().failed(Failures.of(failures.remove(), "planned"));
+            return;
+        }
+        BatchReader reader = BatchRecords.open(BatchView.of(call.payload().bytes(), 0));
+        while (reader.next()) {
+            written.add(new String(reader.record().copyValue(), StandardCharsets.UTF_8));
+        }
+        call.answer().acked(0, 1, false);
+    }
+
+    private void change(String object) {
+        queue.expectStream(() -> {});
+        queue.record(AuditEvent.byNode("APPLY", List.of(object)));
+    }
+
+    private void fail(WriterLoop.Round round, ErrorCode code) {
+        failures.add(code);
+        assertThatThrownBy(round::run).isInstanceOf(RequestFailure.class);
+    }
+
+    @Test
+    void aBatchIsRepeatedAsItWasUnlessThePartitionForgotTheProducer() throws Exception {
+        change("a");
+        fail(audit, ErrorCode.LEADER_CHANGED);
+        change("b");
+        audit.run();
+        change("c");
+        fail(audit, ErrorCode.STALE_PRODUCER);
+        audit.run();
+        assertThat(stamps).containsExactly("1/0+1", "1/0+1", "1/1+1", "1/2+1", "2/0+1");
+        assertThat(written).hasSize(3);
+    }
+
+    @Test
+    void recordsThatCannotBeWrittenGoToTheLog() throws Exception {
+        change("huge");
+        failures.add(ErrorCode.BATCH_TOO_LARGE);
+        audit.run();
+        audit.run();
+        assertThat(written).singleElement().asString().contains("\"type\":\"gap\"");
+        change("sent");
+        fail(audit, ErrorCode.UNAVAILABLE);
+        change("queued");
+        audit.close();
+        assertThat(log).map(AuditLine::subject).containsExactly("huge", "sent", "queued");
+    }
+
+    private NodeFigures figures() {
+        List<Row> streams =
+                IntStream.rangeClosed(1, 150)
+                        .mapToObj(i -> new Row("s" + i, Map.of("recordsIn", i * records), Map.of()))
+                        .toList();
+        return new NodeFigures(
+                new Row("", Map.of("recordsIn", records), Map.of()), streams, List.of(), List.of());
+    }
+
+    @Test
+    void everyTenSecondsASampleHasTheGrowthOfTheBusiest() throws Exception {
+        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, () -> nanos);
+        records = 5;
+        assertThat(metrics.run()).isEqualTo(10_000);
+        nanos = 9_000_000_000L;
+        assertThat(metrics.run()).isEqualTo(1_000);
+        nanos = 10_000_000_000L;
+        records = 7;
+        fail(metrics, ErrorCode.UNAVAILABLE);
+        nanos = 70_000_000_000L;
+        records = 10;
+        metrics.run();
+        metrics.run();
+        assertThat(written).hasSize(3);
+        assertThat(written.get(1))
+                .contains(
+                        "\"intervalMs\":10000,\"totals\":{\"recordsIn\":2}",
+                        "[{\"object\":\"s150\",\"recordsIn\":300}",
+                        "\"s51\"")
+                .doesNotContain("\"s50\"");
+        assertThat(written.get(2)).contains("\"intervalMs\":60000,\"totals\":{\"recordsIn\":3}");
+    }
+}
