@@ -1,0 +1,15 @@
+package io.hadron.server.auth;
+
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+
+/**
+ * The clocks of authentication.
+ *
+ * @param wall may jump
+ * @param steadyMs never jumps; only differences have a meaning
+ */
+public record Clocks(InstantSource wall, LongSupplier steadyMs) {
+    public static final Clocks SYSTEM =
+            new Clocks(InstantSource.system(), () -> System.nanoTime() / 1_000_000);
+}

@@ -1,0 +1,66 @@
+package io.hadron.server.auth;
+
+import io.hadron.control.session.Failures;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import java.time.Instant;
+
+/** The failures of authentication. None repeats input or names an object of the cluster. */
+public final class Refusals {
+    private static final String GET_TOKEN =
+            "Ask an administrator for a token (hadron token create), or start a session with hadron login.";
+
+    static final Failure NO_TOKEN =
+            unauthorized(
+                    "this cluster requires a token, and the client sent none",
+                    "Set HADRON_TOKEN or --token-file, or start a session with hadron login. In Java, call token(...) on the client's builder.");
+    static final Failure TOO_LONG =
+            unauthorized(
+                    "the token is longer than 16 KiB",
+                    "Check that the client sends only the token. A signed token may need fewer claims.");
+    static final Failure UNKNOWN_TOKEN =
+            unauthorized("the token is unknown, or no longer valid", GET_TOKEN);
+    static final Failure REVOKED = unauthorized("the token was revoked", GET_TOKEN);
+    static final Failure SESSION_ENDED =
+            unauthorized("the session has ended", "Start a new one with hadron login.");
+    static final Failure ISSUER_DELETED =
+            unauthorized("the cluster no longer trusts the issuer of the token", GET_TOKEN);
+    static final Failure WRONG_PASSWORD =
+            unauthorized(
+                    "the user or the password is wrong",
+                    "Try again, or ask an administrator for a new password (hadron user passwd).");
+
+    /** Clients connect again after this code, and the token may well pass the new rules. */
+    static final Failure ISSUER_CHANGED =
+            Failures.of(
+                    ErrorCode.CONNECTION_LOST,
+                    "the issuer of the token was changed, so the token must be checked again");
+
+    static final Failure UNCONFIRMED =
+            notReady(
+                    "the node cannot check the credentials now: the cluster controller does not answer");
+
+    private Refusals() {}
+
+    public static Failure expired(long expiresMs) {
+        return unauthorized(
+                "the token expired at " + Instant.ofEpochSecond(expiresMs / 1_000), GET_TOKEN);
+    }
+
+    public static Failure unauthorized(String message, String advice) {
+        return Failures.builder(ErrorCode.UNAUTHORIZED, message).setAdvice(advice).build();
+    }
+
+    static Failure notReady(String message) {
+        return Failures.builder(ErrorCode.NOT_READY, message)
+                .setAdvice("Try again, or use another node. If this lasts, see the node's log.")
+                .build();
+    }
+
+    static Failure overloaded(String message) {
+        return Failures.builder(ErrorCode.OVERLOADED, message)
+                .setAdvice("Try again in a few seconds.")
+                .setRetryAfterMs(1_000)
+                .build();
+    }
+}
