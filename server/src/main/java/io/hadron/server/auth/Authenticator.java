@@ -1,0 +1,206 @@
+package io.hadron.server.auth;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.hadron.control.session.Identity;
+import io.hadron.core.cluster.AccessView;
+import io.hadron.core.model.IssuerSpec;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.SchemaObject.IssuerInfo;
+import io.hadron.core.model.SessionInfo;
+import io.hadron.core.model.SessionOwner;
+import io.hadron.core.model.TokenHash;
+import io.hadron.core.model.TokenInfo;
+import io.hadron.proto.AccessTokens;
+import io.hadron.proto.ErrorCode;
+import io.hadron.server.auth.Authentication.Accepted;
+import io.hadron.server.auth.Authentication.Refused;
+import io.hadron.server.oidc.SignedTokens;
+import io.hadron.server.oidc.Verdict;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks credentials against the metadata, whatever the security mode. A known token costs one hash
+ * and one lookup on the calling thread. All other work runs elsewhere, so event loops may call it.
+ * Thread-safe.
+ */
+public final class Authenticator {
+    public static final int MIN_PASSWORD = 12;
+    public static final int MAX_PASSWORD = 1_024;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
+    private static final Refused UNKNOWN = new Refused(Refusals.UNKNOWN_TOKEN);
+
+    private final Supplier<AccessView> access;
+    private final Confirmations confirmations;
+    private final SignedTokens signed;
+    private final Clocks clocks;
+    private final PasswordCheck passwords;
+
+    public Authenticator(
+            Supplier<AccessView> access,
+            Confirmations confirmations,
+            SignedTokens signed,
+            HashQueue hashes,
+            Clocks clocks) {
+        this.access = access;
+        this.confirmations = confirmations;
+        this.signed = signed;
+        this.clocks = clocks;
+        // A method reference would link Argon2 at the start of every node.
+        this.passwords =
+                new PasswordCheck(
+                        access,
+                        confirmations,
+                        clocks,
+                        hashes,
+                        (password, hash) -> Argon2.matches(password, hash));
+    }
+
+    /**
+     * Checks credentials. The result never fails, and may complete on any thread.
+     *
+     * @param host the caller's address without the port
+     */
+    public CompletableFuture<Authentication> check(Credentials credentials, String host) {
+        return completedFuture(credentials)
+                .thenCompose(given -> byKind(given, host))
+                .exceptionally(defect -> {
+                    LOG.error("the check of credentials from {} met a defect", host, defect);
+                    return new Refused(
+                            Refusals.notReady("the node could not check the credentials"));
+                });
+    }
+
+    private CompletableFuture<Authentication> byKind(Credentials credentials, String host) {
+        if (credentials.secret().size() > AccessTokens.MAX_BYTES) {
+            return completedFuture(new Refused(Refusals.TOO_LONG));
+        }
+        String secret = credentials.secret().toStringUtf8();
+        if (credentials.isPassword()) {
+            return passwords.check(credentials.user(), secret, host);
+        } else if (secret.isEmpty()) {
+            return completedFuture(
+                    credentials.nodeKey() ? Accepted.NODE : new Refused(Refusals.NO_TOKEN));
+        } else if (secret.startsWith(AccessTokens.PREFIX)) {
+            return drawnToken(TokenHash.of(AccessTokens.hash(secret)));
+        }
+        return SignedTokens.looksSigned(secret) ? signedToken(secret) : completedFuture(UNKNOWN);
+    }
+
+    private CompletableFuture<Authentication> drawnToken(TokenHash hash) {
+        Authentication known = lookUp(hash);
+        return !known.equals(UNKNOWN) || access.get().wasRevoked(hash)
+                ? completedFuture(known)
+                : onceConfirmed(() -> completedFuture(lookUp(hash)));
+    }
+
+    /** Looks again before a refusal: the token or its issuer may have been made a moment ago. */
+    private CompletableFuture<Authentication> onceConfirmed(
+            Supplier<CompletableFuture<Authentication>> again) {
+        return confirmations
+                .confirm()
+                .thenCompose(confirmed ->
+                        confirmed
+                                ? again.get()
+                                : completedFuture(new Refused(Refusals.UNCONFIRMED)));
+    }
+
+    /** Finds a token or a session in the metadata that this node has now. */
+    public Authentication lookUp(TokenHash hash) {
+        AccessView view = access.get();
+        long now = clocks.wall().millis();
+        TokenInfo token = view.token(hash);
+        if (token != null) {
+            return token.isExpired(now)
+                    ? new Refused(Refusals.expired(token.expiresMs()), "Token/" + token.name())
+                    : new Accepted(
+                            Identity.token(token.name(), token.roles()),
+                            new Proof.Token(token),
+                            token.expiresMs());
+        }
+        SessionInfo session = view.session(hash);
+        if (session == null) {
+            return UNKNOWN;
+        }
+        return session.isExpired(now)
+                ? new Refused(Refusals.expired(session.expiresMs()))
+                : new Accepted(identityOf(session), new Proof.Session(hash), session.expiresMs());
+    }
+
+    private static Identity identityOf(SessionInfo session) {
+        SessionOwner owner = session.owner();
+        if (owner.kind() == Kind.ISSUER) {
+            return Identity.subject(owner.name(), owner.subject(), session.roles());
+        }
+        return owner.kind() == Kind.USER
+                ? Identity.user(owner.name(), session.roles())
+                : Identity.token(owner.name(), session.roles());
+    }
+
+    private CompletableFuture<Authentication> signedToken(String token) {
+        AccessView first = access.get();
+        return verify(token, first)
+                .thenCompose(result -> {
+                    if (result instanceof Refused refused
+                            && refused.failure().getCode() == ErrorCode.UNAUTHORIZED.number()) {
+                        return onceConfirmed(() ->
+                                access.get().version() == first.version()
+                                        ? completedFuture(result)
+                                        : verify(token, access.get()));
+                    }
+                    return completedFuture(result);
+                });
+    }
+
+    private CompletableFuture<Authentication> verify(String token, AccessView view) {
+        Map<String, IssuerSpec> issuers = issuersOf(view);
+        return issuers.isEmpty()
+                ? completedFuture(UNKNOWN)
+                : signed.verify(token, issuers).thenApply(verdict -> of(verdict, view));
+    }
+
+    /** Fetches the keys of all issuers ahead of their first use. Does not block. */
+    public void refreshIssuers() {
+        signed.refresh(issuersOf(access.get()));
+    }
+
+    /** Drops the keys of issuers that were changed or deleted. */
+    public void forgetOldIssuers() {
+        signed.retain(issuersOf(access.get()));
+    }
+
+    private static Map<String, IssuerSpec> issuersOf(AccessView view) {
+        Map<String, IssuerSpec> issuers = new TreeMap<>();
+        view.issuers().forEach(issuer -> issuers.put(issuer.name(), issuer.spec()));
+        return issuers;
+    }
+
+    private static Authentication of(Verdict verdict, AccessView view) {
+        return switch (verdict) {
+            case Verdict.Accepted token -> {
+                IssuerInfo issuer = Objects.requireNonNull(view.issuer(token.issuer()));
+                yield new Accepted(
+                        Identity.subject(token.issuer(), token.subject(), token.roles()),
+                        new Proof.Signed(issuer, token.subject()),
+                        token.expires().toEpochMilli());
+            }
+            case Verdict.Refused(String reason) -> badSignedToken(reason);
+            case Verdict.UnknownIssuer(String reason) -> badSignedToken(reason);
+            case Verdict.Unavailable(String reason) -> new Refused(Refusals.notReady(reason));
+        };
+    }
+
+    private static Refused badSignedToken(String reason) {
+        return new Refused(
+                Refusals.unauthorized(
+                        reason,
+                        "Get a new token from the provider. If it fails too, ask an administrator to compare it with the Issuer."));
+    }
+}
