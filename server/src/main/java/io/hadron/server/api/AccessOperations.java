@@ -1,6 +1,5 @@
 package io.hadron.server.api;
 
-import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.AccessSyncRequest;
 import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.AuthenticateRequest;
@@ -35,88 +34,86 @@ public final class AccessOperations {
                     "AUTHENTICATE",
                     AuthenticateRequest.parser(),
                     _ -> Needs.EVERY_CALLER,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.sessions.renew(call));
 
     public static final Unary<WhoAmIRequest, CallerInfo> WHO_AM_I =
             TABLE.blocking(
                     "WHO_AM_I",
                     WhoAmIRequest.parser(),
                     _ -> Needs.EVERY_CALLER,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.sessions.whoAmI(call));
 
     public static final Unary<LoginRequest, CallerInfo> LOGIN =
             TABLE.blocking(
                     "LOGIN",
                     LoginRequest.parser(),
-                    _ -> Needs.EVERY_CALLER,
-                    AccessOperations::unavailable);
+                    _ -> Needs.cluster(Right.LOGIN),
+                    (node, call) -> node.sessions.login(call));
 
     public static final Unary<LogoutRequest, Revoked> LOGOUT =
-            TABLE.blocking(
+            TABLE.revoking(
                     "LOGOUT",
                     LogoutRequest.parser(),
                     _ -> Needs.EVERY_CALLER,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.sessions.logout(call));
 
     public static final Unary<TokenCreateRequest, TokenEntry> TOKEN_CREATE =
             TABLE.blocking(
                     "TOKEN_CREATE",
                     TokenCreateRequest.parser(),
                     _ -> CLUSTER_ADMIN,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.tokens.create(call));
 
     public static final Unary<TokenListRequest, TokenListResponse> TOKEN_LIST =
             TABLE.blocking(
                     "TOKEN_LIST",
                     TokenListRequest.parser(),
                     _ -> CLUSTER_ADMIN,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.tokens.list(call.request()));
 
     public static final Unary<TokenRevokeRequest, Revoked> TOKEN_REVOKE =
-            TABLE.blocking(
+            TABLE.revoking(
                     "TOKEN_REVOKE",
                     TokenRevokeRequest.parser(),
                     _ -> CLUSTER_ADMIN,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.tokens.revoke(call));
 
     public static final Unary<UserCreateRequest, UserEntry> USER_CREATE =
             TABLE.blocking(
                     "USER_CREATE",
                     UserCreateRequest.parser(),
                     _ -> CLUSTER_ADMIN,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.users.create(call));
 
     public static final Unary<UserListRequest, UserListResponse> USER_LIST =
             TABLE.blocking(
                     "USER_LIST",
                     UserListRequest.parser(),
                     _ -> CLUSTER_ADMIN,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.users.list(call.request()));
 
     public static final Unary<UserPasswordRequest, Revoked> USER_PASSWORD =
-            TABLE.blocking(
+            TABLE.revoking(
                     "USER_PASSWORD",
                     UserPasswordRequest.parser(),
                     request -> request.getName().isEmpty() ? Needs.EVERY_CALLER : CLUSTER_ADMIN,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.users.changePassword(call));
 
     public static final Unary<UserDeleteRequest, Revoked> USER_DELETE =
-            TABLE.blocking(
+            TABLE.revoking(
                     "USER_DELETE",
                     UserDeleteRequest.parser(),
                     _ -> CLUSTER_ADMIN,
-                    AccessOperations::unavailable);
+                    (node, call) -> node.users.delete(call));
 
     public static final Unary<AccessSyncRequest, AccessSyncResponse> ACCESS_SYNC =
             TABLE.blocking(
                     "ACCESS_SYNC",
                     AccessSyncRequest.parser(),
                     _ -> Needs.cluster(Right.NODE),
-                    AccessOperations::unavailable);
+                    (node, call) ->
+                            node.accessChanges.sync(
+                                    call.connection().admissions(), call.request()));
 
     private AccessOperations() {}
-
-    private static <A> A unavailable(Handlers node, Call<?, A> call) throws RequestFailure {
-        throw new RequestFailure(ErrorCode.NOT_AVAILABLE_YET, "this node has no tokens or users");
-    }
 }

@@ -42,6 +42,7 @@ public final class Api {
 
     final Handlers handlers;
     final RoleQuotas roleQuotas;
+    private final Admissions admissions;
     final Semaphore waiting = new Semaphore(MAX_WAITING);
     private final Set<ApiConnection> connections = ConcurrentHashMap.newKeySet();
     private final WouldRefuse wouldRefuse = new WouldRefuse(System::currentTimeMillis);
@@ -81,6 +82,8 @@ public final class Api {
         policy = mode == SecurityMode.OPEN ? () -> Policy.OPEN : RolePolicy.following(metadata);
         roleQuotas = new RoleQuotas(new Quotas(), mode, metadata, wouldRefuse);
         watch.onChange(this::metadataChanged);
+        admissions = new Admissions(this, handlers.auth);
+        watch.onChange(admissions::changed);
         watch.onChange(handlers.watches::changed);
         node.cluster().whenAlone(handlers.watches::sendAway);
     }
@@ -101,7 +104,15 @@ public final class Api {
         return handlers.system;
     }
 
-    /** Admits a client. The protocol must close the connection when the client is gone. */
+    /** Authenticates the clients of all protocols. */
+    public Admissions admissions() {
+        return admissions;
+    }
+
+    /**
+     * Connects a caller whose identity is known. The protocol must close the connection when the
+     * client is gone.
+     */
     public ApiConnection connect(Caller caller) {
         ApiConnection connection = new ApiConnection(this, caller);
         connections.add(connection);
@@ -172,5 +183,6 @@ public final class Api {
 
     void closed(ApiConnection connection) {
         connections.remove(connection);
+        admissions.closed(connection);
     }
 }

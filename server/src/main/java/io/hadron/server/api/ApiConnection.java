@@ -179,6 +179,14 @@ public final class ApiConnection implements AutoCloseable {
                 : api.handlers.produce.judgeLarge(controlGroup, batchBytes);
     }
 
+    Admissions admissions() {
+        return api.admissions();
+    }
+
+    Pass pass() {
+        return admissions().passOf(this);
+    }
+
     public boolean hasChannel(long channel) {
         return channels.get(channel) != null;
     }
@@ -216,6 +224,9 @@ public final class ApiConnection implements AutoCloseable {
     /** Closes all channels, because the client is gone. */
     @Override
     public synchronized void close() {
+        if (closed) {
+            return;
+        }
         closed = true;
         api.closed(this);
         channels.closeAll();

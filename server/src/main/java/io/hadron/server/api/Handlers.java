@@ -36,6 +36,11 @@ final class Handlers {
     final ChangeAnswers changes;
     final GroupAnswers groups;
     final ProducerIds producerIds;
+    final AuthParts auth;
+    final AccessChanges accessChanges;
+    final TokenAnswers tokens;
+    final UserAnswers users;
+    final SessionAnswers sessions;
     final StatusAnswers status;
     final NodeAnswers nodes;
     final RebalanceAnswers rebalance;
@@ -80,6 +85,11 @@ final class Handlers {
                         groups);
         this.changes = new ChangeAnswers(schema, commands, fresh, new CheckedChanges());
         this.producerIds = new ProducerIds(commands);
+        this.auth = new AuthParts(config, node, metadata);
+        this.accessChanges = new AccessChanges(node, metadata, watch, config.security());
+        this.tokens = new TokenAnswers(auth, accessChanges);
+        this.users = new UserAnswers(auth, accessChanges);
+        this.sessions = new SessionAnswers(auth, accessChanges);
         this.status = new StatusAnswers(node);
         this.nodes = new NodeAnswers(node, commands, fresh, status);
         this.rebalance = new RebalanceAnswers(commands, fresh, node.cluster());

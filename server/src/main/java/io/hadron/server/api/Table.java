@@ -69,6 +69,26 @@ final class Table {
         return add(new Unary<>(name, parser, Mode.BLOCKING, new Steps<>(reading, needs, handler)));
     }
 
+    /**
+     * A blocking row that may revoke its own caller, who gets the answer before the connection
+     * closes.
+     */
+    <Q extends MessageLite, A extends MessageLite> Unary<Q, A> revoking(
+            String name, Parser<Q> parser, Function<Q, Needs> needs, Answer<Q, A> answer) {
+        Handler<Q, A> handler =
+                (node, call) -> {
+                    Pass pass = call.connection().pass();
+                    pass.awaitAnswer();
+                    try {
+                        call.reply().answer(answer.to(node, call));
+                    } finally {
+                        pass.answered();
+                    }
+                };
+        Steps<Q, Q, A> steps = new Steps<>(request -> request, needs, handler);
+        return add(new Unary<>(name, parser, Mode.BLOCKING, steps));
+    }
+
     /** The handler opens a channel. It runs on the calling thread and must not block. */
     <Q extends MessageLite, A extends MessageLite, P extends MessageLite>
             Streaming<Q, A, P> streaming(

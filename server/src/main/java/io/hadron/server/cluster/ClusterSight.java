@@ -7,6 +7,8 @@ import io.hadron.core.cluster.placement.Rebalancer;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
+import io.hadron.proto.wire.AccessSyncRequest;
+import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import java.io.IOException;
@@ -56,6 +58,16 @@ public interface ClusterSight {
      * @throws IOException if the node does not answer, or is too old for the question
      */
     default BacklogResponse backlog(NodeInfo node, BacklogRequest request) throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
+    }
+
+    /**
+     * Waits until another node has applied a revocation. Blocks.
+     *
+     * @throws IOException if the node does not confirm it
+     */
+    default AccessSyncResponse syncAccess(NodeInfo node, AccessSyncRequest request)
+            throws IOException {
         throw new IOException("node " + node.id() + " is out of reach");
     }
 

@@ -1,5 +1,7 @@
 package io.hadron.server.cluster;
 
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
@@ -9,6 +11,8 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.AccessSyncRequest;
+import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.server.config.HostPort;
@@ -117,10 +121,22 @@ final class MemberSight implements ClusterSight {
 
     @Override
     public BacklogResponse backlog(NodeInfo node, BacklogRequest request) throws IOException {
+        return ask(node, Method.BACKLOG, request, BacklogResponse.parser());
+    }
+
+    @Override
+    public AccessSyncResponse syncAccess(NodeInfo node, AccessSyncRequest request)
+            throws IOException {
+        return ask(node, Method.ACCESS_SYNC, request, AccessSyncResponse.parser());
+    }
+
+    private <A extends MessageLite> A ask(
+            NodeInfo node, Method method, MessageLite request, Parser<A> answer)
+            throws IOException {
         String address = node.profile().address();
         HostPort target = HostPort.parse("the address of a node", address);
         try {
-            return WireCall.call(ports, target, Method.BACKLOG, request, BacklogResponse.parser());
+            return WireCall.call(ports, target, method, request, answer);
         } catch (WireCall.FailedException e) {
             throw new IOException(address + ": " + e.getMessage(), e);
         }

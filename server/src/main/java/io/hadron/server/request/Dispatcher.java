@@ -9,13 +9,16 @@ import io.hadron.proto.wire.Closed;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
+import io.hadron.server.api.Admission;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Operation;
+import io.hadron.server.auth.Credentials;
 import io.hadron.server.session.HelloAnswer;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
 import io.hadron.server.session.Session;
+import io.hadron.server.tls.Protection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -62,9 +65,28 @@ public final class Dispatcher implements RequestHandler {
     @Override
     public CompletableFuture<HelloAnswer> admit(Session session, Hello hello) {
         Caller caller = new Caller(session.id(), session.clientName(), session.remoteAddress());
-        connections.put(session.id(), api.connect(caller));
-        return CompletableFuture.completedFuture(
-                new HelloAnswer.Accepted(caller.identity().id(), 0));
+        Credentials credentials =
+                new Credentials(
+                        hello.getUser(), hello.getToken(), session.protection() == Protection.NODE);
+        return api.admissions()
+                .admit(caller, "HELLO", credentials, session::abort)
+                .thenApply(admission ->
+                        switch (admission) {
+                            case Admission.Admitted admitted -> opened(session, admitted);
+                            case Admission.Denied(Failure failure) ->
+                                    new HelloAnswer.Refused(failure);
+                        });
+    }
+
+    private HelloAnswer opened(Session session, Admission.Admitted admitted) {
+        Caller caller = admitted.connection().caller();
+        connections.put(session.id(), admitted.connection());
+        if (!session.isOpen()) {
+            closed(session); // the client has left during the check
+        } else if (session.protection() == Protection.PLAIN) {
+            api.admissions().notePlain(caller, "HELLO");
+        }
+        return new HelloAnswer.Accepted(caller.identity().id(), admitted.expiresInMs());
     }
 
     @Override

@@ -1,0 +1,147 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Failures;
+import io.hadron.core.cluster.AccessCommand;
+import io.hadron.core.cluster.AccessView;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.NodeInfo;
+import io.hadron.core.model.SecurityMode;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.AccessSyncRequest;
+import io.hadron.proto.wire.AccessSyncResponse;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Outcome;
+import io.hadron.proto.wire.Revoked;
+import io.hadron.server.config.SecurityConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits changes of tokens, users and sessions, and waits until they are in force. On virtual
+ * threads.
+ */
+record AccessChanges(
+        Api.Node node, Supplier<MetadataView> metadata, ServingWatch watch, SecurityConfig config) {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessChanges.class);
+    private static final long PATIENCE_SECONDS = 4;
+
+    AccessView fresh() throws RequestFailure, InterruptedException {
+        return new FreshMetadata(node.controller()).fresh().access();
+    }
+
+    /** Commits a command, and returns a view that contains it. */
+    AccessView grant(Supplier<AccessCommand> command) throws RequestFailure, InterruptedException {
+        awaitHere(commit(command));
+        return metadata.get().access();
+    }
+
+    /**
+     * Commits a command that takes access away, and waits until each node has closed the
+     * connections concerned.
+     */
+    Revoked revoke(Admissions admissions, Supplier<AccessCommand> command)
+            throws RequestFailure, InterruptedException {
+        AccessSyncRequest request =
+                AccessSyncRequest.newBuilder().setIndex(commit(command)).build();
+        // A node that counts as down may only be cut off from the controller, so it is asked too.
+        List<NodeInfo> members = List.copyOf(metadata.get().nodes());
+        List<Callable<AccessSyncResponse>> calls = new ArrayList<>();
+        for (NodeInfo member : members) {
+            calls.add(() ->
+                    member.id().equals(node.self())
+                            ? sync(admissions, request)
+                            : node.cluster().syncAccess(member, request));
+        }
+        Revoked.Builder answer =
+                Revoked.newBuilder()
+                        .setMaxStaleMs(
+                                config.mode() == SecurityMode.REQUIRED
+                                        ? config.maxStale().toMillis()
+                                        : 0);
+        ExecutorService threads =
+                Executors.newThreadPerTaskExecutor(
+                        Thread.ofVirtual().name("access-sync").factory());
+        try {
+            var results = threads.invokeAll(calls, PATIENCE_SECONDS, TimeUnit.SECONDS);
+            for (int i = 0; i < members.size(); i++) {
+                if (results.get(i).state() != Future.State.SUCCESS) {
+                    answer.addSilentNodes(members.get(i).id().toString());
+                }
+            }
+        } finally {
+            threads.shutdown();
+        }
+        if (answer.getSilentNodesCount() > 0) {
+            LOG.warn("the nodes {} have not confirmed a revocation", answer.getSilentNodesList());
+        }
+        return answer.build();
+    }
+
+    AccessSyncResponse sync(Admissions admissions, AccessSyncRequest request)
+            throws RequestFailure, InterruptedException {
+        awaitHere(request.getIndex());
+        admissions.checkAll();
+        return AccessSyncResponse.getDefaultInstance();
+    }
+
+    private long commit(Supplier<AccessCommand> command)
+            throws RequestFailure, InterruptedException {
+        MetadataOutcome outcome = new Commands(node.sender()).send(valid(command));
+        if (outcome instanceof MetadataOutcome.Rejected(var problems)) {
+            Failure.Builder failure =
+                    SchemaWire.rejected(problems).failure().toBuilder()
+                            .clearProblems()
+                            .setAdvice(problems.getFirst().advice());
+            if (failure.getCode() == ErrorCode.INVALID_DDL.number()) {
+                failure.setCode(ErrorCode.INVALID_REQUEST.number()); // the request has no document
+            }
+            throw new RequestFailure(failure.build());
+        }
+        return ((MetadataOutcome.AccessChanged) outcome).version();
+    }
+
+    private void awaitHere(long version) throws RequestFailure, InterruptedException {
+        watch.await(List.of(), version);
+        if (metadata.get().version() < version) {
+            throw new RequestFailure(
+                    Failures.builder(
+                                    ErrorCode.CONTROLLER_UNAVAILABLE,
+                                    "the change has not reached this node yet")
+                            .setOutcome(Outcome.UNKNOWN)
+                            .build());
+        }
+    }
+
+    /** Makes a value whose constructor checks the input of a client. */
+    static <T> T valid(Supplier<T> value) throws RequestFailure {
+        try {
+            return value.get();
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()), "Correct the value, and try again.");
+        }
+    }
+
+    static RequestFailure invalid(String message, String advice) {
+        return new RequestFailure(
+                Failures.builder(ErrorCode.INVALID_REQUEST, message).setAdvice(advice).build());
+    }
+
+    /** The failure for an entry that was removed again before its creation was answered. */
+    static RequestFailure gone(String what) {
+        return new RequestFailure(
+                Failures.builder(
+                                ErrorCode.REVISION_CONFLICT,
+                                what + " was created, and has been removed since")
+                        .setAdvice("Create it again. hadron cluster audit shows who removed it.")
+                        .build());
+    }
+}

@@ -1,0 +1,42 @@
+package io.hadron.server.api;
+
+import io.hadron.core.cluster.AccessView;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.server.auth.Authenticator;
+import io.hadron.server.auth.Clocks;
+import io.hadron.server.auth.Confirmations;
+import io.hadron.server.auth.HashQueue;
+import io.hadron.server.auth.TokenUses;
+import io.hadron.server.config.SecurityConfig;
+import io.hadron.server.config.ServerConfig;
+import io.hadron.server.oidc.SignedTokens;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * The parts of authentication that admissions and the operations on tokens, users and sessions
+ * share.
+ */
+final class AuthParts {
+    final Clocks clocks = Clocks.SYSTEM;
+    final HashQueue hashes = new HashQueue();
+    final SignedTokens signedTokens = new SignedTokens(clocks.wall());
+    final SecurityConfig config;
+    final boolean offersTls;
+    final Supplier<AccessView> access;
+    final Confirmations confirmations;
+    final Authenticator authenticator;
+    final TokenUses uses;
+
+    AuthParts(ServerConfig config, Api.Node node, Supplier<MetadataView> metadata) {
+        this.config = config.security();
+        this.offersTls = config.listen().tls().isSet();
+        this.access = () -> metadata.get().access();
+        this.confirmations =
+                new Confirmations(
+                        () -> Objects.requireNonNull(node.controller().get()).fresh(),
+                        clocks.steadyMs());
+        this.authenticator = new Authenticator(access, confirmations, signedTokens, hashes, clocks);
+        this.uses = new TokenUses(access, node.sender(), clocks);
+    }
+}
