@@ -42,7 +42,12 @@ import picocli.CommandLine.TypeConversionException;
         name = "hadron server",
         description = "Runs a node in the foreground. SIGTERM stops it cleanly.",
         mixinStandardHelpOptions = true,
-        subcommands = {ServerMain.Dev.class, ServerMain.Start.class, ServerMain.Recover.class})
+        subcommands = {
+            ServerMain.Dev.class,
+            ServerMain.Start.class,
+            ServerMain.Recover.class,
+            AdminTokenCommand.class
+        })
 public final class ServerMain {
     private static final Logger LOG = LoggerFactory.getLogger(ServerMain.class);
     private static final int FAILED = 1;
@@ -322,12 +327,12 @@ public final class ServerMain {
     }
 
     @FunctionalInterface
-    private interface ConfigReading {
+    interface ConfigReading {
         ServerConfig load();
     }
 
     @FunctionalInterface
-    private interface Action {
+    interface Action {
         int run(ServerConfig config) throws NodeStartException, InterruptedException;
     }
 
@@ -336,7 +341,7 @@ public final class ServerMain {
         return run(source, config -> serve(config, begun));
     }
 
-    private static int run(ConfigReading source, Action action) throws InterruptedException {
+    static int run(ConfigReading source, Action action) throws InterruptedException {
         ServerConfig config;
         try {
             config = source.load();
