@@ -55,9 +55,9 @@ record NodeStorage(
                     throw new NodeStartException(refused.reason(), refused.advice());
             case StoreOpening.Opened opened -> {
                 LOG.info("store opened: {}", opened.getClass().getSimpleName());
-                DataPrivacy.close(config.node().data());
+                DataPrivacy.close(config.node().data(), identity.fresh());
                 // The data directory may be a volume that belongs to another user.
-                DataPrivacy.close(config.node().data().resolve("store"));
+                DataPrivacy.close(config.node().data().resolve("store"), false);
                 yield opened.store();
             }
         };

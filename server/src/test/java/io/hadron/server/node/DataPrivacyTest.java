@@ -18,7 +18,7 @@ class DataPrivacyTest {
     @Test
     void otherUsersLoseTheirRightsAndTheGroupKeepsItsOwn() throws Exception {
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
-        DataPrivacy.close(data);
+        DataPrivacy.close(data, false);
         assertThat(rights(data)).isEqualTo("rwxr-x---");
     }
 }

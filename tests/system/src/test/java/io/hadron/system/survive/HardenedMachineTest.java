@@ -40,7 +40,7 @@ class HardenedMachineTest {
                 assertThat(Streams.everything(client, "first")).hasSize(1);
             }
             assertThat(Files.getPosixFilePermissions(data))
-                    .isEqualTo(PosixFilePermissions.fromString("rwxr-x---"));
+                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         }
     }
 }
