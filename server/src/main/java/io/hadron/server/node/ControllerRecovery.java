@@ -165,6 +165,7 @@ public final class ControllerRecovery {
         Voters of the cluster controller that do not answer: node %s
         Nodes that node %s knows: %s. If the cluster has other nodes, the metadata here is outdated: do not use this node.
         - Its metadata (streams: %d, groups: %d) becomes that of the cluster. Later changes are lost.
+        - Revoked tokens, deleted users, old passwords and old roles may return. Afterwards, check hadron token list and hadron user list.
         - The voters that do not answer are removed permanently, with the data that only they hold.%s\
         """
                 .formatted(
