@@ -1,5 +1,6 @@
 package io.hadron.server.admin;
 
+import io.hadron.proto.AccessTokens;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.SocketSetup;
 import io.hadron.server.network.Transport;
@@ -27,7 +28,7 @@ public final class AdminServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
     private static final int MAX_CONNECTIONS = 32;
     private static final int MAX_LINE_BYTES = 4096;
-    private static final int MAX_HEADER_BYTES = 16 << 10;
+    private static final int MAX_HEADER_BYTES = AccessTokens.MAX_BYTES + (2 << 10);
     private static final int MAX_BODY_BYTES = 1024;
     private static final int IDLE_SECONDS = 90;
 
@@ -51,11 +52,13 @@ public final class AdminServer implements AutoCloseable {
             NodePorts ports,
             Supplier<Readiness> readiness,
             Supplier<String> metrics,
+            PageGuard guard,
             Runnable evicted)
             throws IOException {
         PortTls tls = ports.tls().admin();
         EventLoopGroup loop = Transport.NIO.loops(1, "hadron-admin");
-        Pipeline connections = new Pipeline(new AdminPages(readiness, metrics), evicted, tls);
+        Pipeline connections =
+                new Pipeline(new AdminPages(readiness, metrics, guard), evicted, tls);
         return new AdminServer(
                 loop, ports.openAdmin(SocketSetup.withDefaults(Transport.NIO, loop), connections));
     }

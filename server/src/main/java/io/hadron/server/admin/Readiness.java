@@ -1,5 +1,7 @@
 package io.hadron.server.admin;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Whether a node serves.
  *
@@ -11,5 +13,13 @@ public record Readiness(boolean ready, String reason) {
     /** Not ready, for a reason. */
     public static Readiness waitingFor(String reason) {
         return new Readiness(false, reason);
+    }
+
+    /** Adds a second condition, unless its reason is null. */
+    public Readiness and(boolean alsoReady, @Nullable String because) {
+        return because == null
+                ? this
+                : new Readiness(
+                        ready && alsoReady, reason.isEmpty() ? because : reason + "; " + because);
     }
 }

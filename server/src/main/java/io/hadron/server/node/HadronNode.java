@@ -40,6 +40,7 @@ public final class HadronNode implements AutoCloseable {
     private final CallOff callOff;
     private final NodePorts ports;
     private final Founding founding;
+    private final NodeAccess access;
     private final ControllerStart starting;
     private final FileHandles files = FileHandles.ofProcess();
     private final BrokerMetrics metrics = new BrokerMetrics();
@@ -55,6 +56,7 @@ public final class HadronNode implements AutoCloseable {
     private HadronNode(ServerConfig config, String version, CallOff callOff) {
         this.config = config;
         this.version = version;
+        this.access = new NodeAccess(config);
         this.callOff = callOff;
         this.catchUp = new CatchUpWatch(config.replication(), space);
         this.ports = new NodePorts(config);
@@ -96,11 +98,14 @@ public final class HadronNode implements AutoCloseable {
         NodeStorage storage = startThreads(store);
         HostedGroups groups = prepareGroups(identity, storage);
         ServingWatch watch = startController(identity, store, groups);
-        GatedHandler gate = openBrokerPort(identity, storage, groups, watch);
+        Api api = prepareDoor(identity, groups, watch);
+        GatedHandler gate = openBrokerPort(identity, storage, groups, api);
         NettyPeerNetwork peers = openPeerPort(storage, groups);
         long session = register(identity, store, groups, peers);
         joinOtherNodes(store, session, groups, peers);
         awaitPartitions(identity);
+        access.watchAdminToken(identity.self(), controller);
+        parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));
         serve(gate);
         startHousekeeping(storage);
         sampleGroups(identity, peers);
@@ -128,6 +133,7 @@ public final class HadronNode implements AutoCloseable {
                                             ports,
                                             () -> readiness.get(),
                                             metrics::scrape,
+                                            access,
                                             metrics.network()::refusedByAdmin),
                             "admin.port (--http-port)");
         }
@@ -189,10 +195,7 @@ public final class HadronNode implements AutoCloseable {
         return watch;
     }
 
-    /** Clients can connect from now on, but their requests are refused until {@link #serve}. */
-    private GatedHandler openBrokerPort(
-            NodeIdentity identity, NodeStorage storage, HostedGroups groups, ServingWatch watch)
-            throws NodeStartException {
+    private Api prepareDoor(NodeIdentity identity, HostedGroups groups, ServingWatch watch) {
         Api.Node node =
                 new Api.Node(
                         identity.self(),
@@ -203,17 +206,17 @@ public final class HadronNode implements AutoCloseable {
                                 config, version, controller::controller, starting::whereabouts),
                         groups.member().sight(ports),
                         groups.topics());
-        GatedHandler gate =
-                new GatedHandler(
-                        new Dispatcher(
-                                new Api(
-                                        config,
-                                        node,
-                                        controller::metadata,
-                                        partitions,
-                                        watch,
-                                        groups.traffic())),
-                        () -> readiness.get());
+        Api api = new Api(config, node, controller::metadata, partitions, watch, groups.traffic());
+        parts.add(access).watch(api, metrics);
+        return api;
+    }
+
+    /** Clients can connect from now on, but their requests are refused until {@link #serve}. */
+    private GatedHandler openBrokerPort(
+            NodeIdentity identity, NodeStorage storage, HostedGroups groups, Api api)
+            throws NodeStartException {
+
+        GatedHandler gate = new GatedHandler(new Dispatcher(api), () -> readiness.get());
         NodeGreeting greeting =
                 new NodeGreeting(
                         identity.cluster().toString(), Integer.toString(identity.node()), version);
@@ -333,7 +336,7 @@ public final class HadronNode implements AutoCloseable {
                 .scheduleWithFixedDelay(
                         troubles::tick, Serving.TICK_MS, Serving.TICK_MS, TimeUnit.MILLISECONDS);
         gate.troubles(troubles);
-        readiness = troubles::readiness;
+        readiness = () -> access.readiness(troubles.readiness());
     }
 
     private void warmUp(NodeIdentity identity) {

@@ -22,6 +22,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +40,11 @@ class AdminServerTest {
         ServerConfig config = ConfigLoader.parse("test", "admin: {port: 0}");
         server =
                 AdminServer.start(
-                        new NodePorts(config), () -> readiness, metrics::scrape, () -> {});
+                        new NodePorts(config),
+                        () -> readiness,
+                        metrics::scrape,
+                        (_, _) -> CompletableFuture.completedFuture(Optional.empty()),
+                        () -> {});
     }
 
     @AfterEach
