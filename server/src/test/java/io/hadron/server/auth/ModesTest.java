@@ -9,6 +9,8 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Revoked;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,6 +68,13 @@ class ModesTest {
                                 "60s",
                                 "HADRON_SECURITY_MAX_STALE",
                                 maxStale));
+        // Members of a cluster must not have the port 0.
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket controller = new ServerSocket(0, 1, loopback);
+                ServerSocket peer = new ServerSocket(0, 1, loopback)) {
+            settings.put("HADRON_CONTROLLER_PORT", Integer.toString(controller.getLocalPort()));
+            settings.put("HADRON_PEER_PORT", Integer.toString(peer.getLocalPort()));
+        }
         if (founder != null) {
             settings.put("HADRON_CLUSTER_JOIN", "127.0.0.1:" + founder.port());
         }
