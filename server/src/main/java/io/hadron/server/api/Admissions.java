@@ -103,6 +103,12 @@ public final class Admissions {
     private Admission enter(
             Caller caller, String method, Accepted accepted, Consumer<Failure> disconnect) {
         ApiConnection connection = api.connect(caller);
+        Failure excess = connection.excess();
+        if (excess != null) {
+            connection.close();
+            api.audit().record(AuditEvent.refusal(caller, method, List.of(), excess));
+            return new Admission.Denied(excess);
+        }
         Pass pass = new Pass(connection, accepted, parts.clocks, disconnect);
         passes.put(connection, pass);
         if (!(accepted.proof() instanceof Proof.None)) {

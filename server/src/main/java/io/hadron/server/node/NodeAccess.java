@@ -57,6 +57,11 @@ final class NodeAccess implements PageGuard, AutoCloseable {
     void watch(Api door, BrokerMetrics metrics) {
         Admissions admissions = door.admissions();
         repeat(admissions::tick);
+        QuotaMeters.register(metrics, door.quotas());
+        metrics.gauge(
+                "hadron.issuers.failing",
+                "Issuers whose last download brought no keys",
+                () -> admissions.signedTokens().troubles().size());
         metrics.counter(
                 "hadron.auth.refused",
                 "Tokens and passwords that were refused",

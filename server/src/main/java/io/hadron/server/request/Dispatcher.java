@@ -81,6 +81,7 @@ public final class Dispatcher implements RequestHandler {
     private HelloAnswer opened(Session session, Admission.Admitted admitted) {
         Caller caller = admitted.connection().caller();
         connections.put(session.id(), admitted.connection());
+        session.obey(admitted.connection().quota());
         if (!session.isOpen()) {
             closed(session); // the client has left during the check
         } else if (session.protection() == Protection.PLAIN) {
