@@ -1,10 +1,10 @@
 package io.hadron.server.peer;
 
 import io.hadron.core.model.SecurityMode;
-import io.hadron.server.network.PacedWrites;
 import io.hadron.server.nodekey.KeyMismatchException;
 import io.hadron.server.nodekey.NodeKey;
 import io.hadron.server.nodekey.NodeTls;
+import io.hadron.server.tls.PacedWrites;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -75,7 +75,7 @@ final class PeerTls {
         handler.setHandshakeTimeoutMillis(0); // PeerConnection limits the whole handshake
         // The default would delay the report of a node that has stopped reading by three seconds.
         handler.setCloseNotifyFlushTimeoutMillis(1);
-        channel.pipeline().addFirst(handler, new PacedWrites());
+        channel.pipeline().addFirst(handler, new PacedWrites(channel));
     }
 
     /** Chooses between TLS and plain for an accepted connection, then removes itself. */
