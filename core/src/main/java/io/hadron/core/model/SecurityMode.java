@@ -24,6 +24,11 @@ public enum SecurityMode {
         return this != OPEN;
     }
 
+    /** Returns true if nodes in the two modes can connect in both directions. */
+    public boolean worksWith(SecurityMode other) {
+        return this == other || this == MIXED || other == MIXED;
+    }
+
     public boolean isWeakerThan(SecurityMode other) {
         return compareTo(other) < 0;
     }

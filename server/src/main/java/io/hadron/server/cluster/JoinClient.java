@@ -202,7 +202,7 @@ public final class JoinClient {
         return answer;
     }
 
-    private static byte[] body(UUID storeId, NodeProfile profile) {
+    private byte[] body(UUID storeId, NodeProfile profile) {
         return JoinBody.newBuilder()
                 .setNonce(ByteString.copyFrom(ClusterSecret.nonce()))
                 .setStoreId(bytes(storeId))
@@ -211,6 +211,7 @@ public final class JoinClient {
                 .putAllProperties(profile.properties())
                 .setVersion(profile.versions().build())
                 .setProtocol(PROTOCOL)
+                .setSecurityMode(ports.mode().word())
                 .setFeatureLevel(profile.versions().level())
                 .setStorageFormat(profile.versions().storage())
                 .build()

@@ -55,6 +55,7 @@ public final class Search implements AutoCloseable {
     private final UUID cluster;
     private final Whereabouts whereabouts;
     private final JoinClient client;
+    private final SecurityFit fit;
     private final Set<String> told = ConcurrentHashMap.newKeySet();
     private @Nullable EarlyDoor door;
     private @Nullable Thread loop;
@@ -67,6 +68,7 @@ public final class Search implements AutoCloseable {
         this.ports = ports;
         this.cluster = cluster;
         this.whereabouts = whereabouts;
+        this.fit = new SecurityFit(ports.mode(), whereabouts.view());
         this.client =
                 new JoinClient(
                         ports, new ClusterSecret(config.cluster().secrets()), List.of(), PATIENCE);
@@ -86,6 +88,11 @@ public final class Search implements AutoCloseable {
                             cluster,
                             whereabouts);
         }
+    }
+
+    /** Judges the security mode of this node by all answers so far. */
+    public SecurityFit fit() {
+        return fit;
     }
 
     /** Asks repeatedly, until this search is closed. */
@@ -128,6 +135,7 @@ public final class Search implements AutoCloseable {
                 JoinAnswer answer = await(coming, deadline);
                 if (answer != null) {
                     session = OptionalLong.of(Math.max(session.orElse(0), answer.getSession()));
+                    fit.hear(answer);
                     Place other = whereabouts.learn(answer);
                     twin = other == null ? twin : other;
                 }

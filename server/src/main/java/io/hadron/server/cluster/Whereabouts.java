@@ -139,9 +139,15 @@ public final class Whereabouts {
         if (asks != null) {
             hear(asks, true);
         }
-        JoinAnswer.Builder answer = JoinAnswer.newBuilder().setClusterId(Place.bytes(cluster));
+        MetadataView known = view();
+        JoinAnswer.Builder answer =
+                JoinAnswer.newBuilder()
+                        .setClusterId(Place.bytes(cluster))
+                        .setMetadataVersion(known.version())
+                        .setFeatureLevel(known.featureLevel())
+                        .setSecurityRequired(known.access().required());
         UUID store = Place.id(question.getStoreId());
-        for (NodeInfo node : view().nodes()) {
+        for (NodeInfo node : known.nodes()) {
             if (node.storeId().equals(store)) {
                 answer.setNode(node.id().value()).setSession(node.session());
             }
@@ -149,7 +155,7 @@ public final class Whereabouts {
         return answer.addAllPlaces(describe()).build();
     }
 
-    private synchronized MetadataView view() {
+    synchronized MetadataView view() {
         return metadata.get();
     }
 

@@ -116,7 +116,7 @@ final class ControllerStart {
             LOG.info(
                     "waiting up to {} s for a majority of the cluster controller's voters",
                     PATIENCE.toSeconds());
-            if (!started.awaitReady(PATIENCE)) {
+            if (!awaitMajority(started)) {
                 throw new NodeStartException(
                         "the cluster controller was not ready within "
                                 + PATIENCE.toSeconds()
@@ -126,6 +126,20 @@ final class ControllerStart {
         } finally {
             close(search);
         }
+    }
+
+    /** A member that answers late may show that this node's security mode can never connect. */
+    private boolean awaitMajority(ClusterController started)
+            throws NodeStartException, InterruptedException {
+        for (long round = PATIENCE.dividedBy(AT_ONCE); round > 0; round--) {
+            if (search != null) {
+                SecurityStart.check(search.fit());
+            }
+            if (started.awaitReady(AT_ONCE)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static ControllerConfig settings(

@@ -10,6 +10,7 @@ import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
 import io.hadron.server.cluster.ControllerMembership;
+import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.logging.StandardError;
 import io.hadron.server.metrics.AccessGauges;
@@ -91,6 +92,7 @@ public final class HadronNode implements AutoCloseable {
     private void start() throws NodeStartException, InterruptedException {
         LibraryFolder.choose(config.node().data(), config.node().create());
         checkLimits();
+        SecurityStart.begin(config, ports);
         parts.add(TlsStart.open(config, ports, metrics));
         openAdminPort();
         NodeIdentity identity = openDirectory();
@@ -191,6 +193,7 @@ public final class HadronNode implements AutoCloseable {
         }
         starting.checkSecret(controller.metadata());
         callOff.awaitDone(() -> starting.awaitReady(started));
+        SecurityStart.check(new SecurityFit(ports.mode(), controller.metadata()));
         callOff.awaitDone(() -> UnknownLogs.check(store.groups(), identity.self(), started));
         return watch;
     }

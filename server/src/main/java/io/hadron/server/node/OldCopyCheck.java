@@ -7,6 +7,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.server.cluster.Place;
 import io.hadron.server.cluster.Search;
+import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.cluster.Whereabouts;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * know a later session of this node, or another running process. This must happen before this
  * node's controller starts: the controller of an old copy would vote with an outdated log. If no
  * node answers in time, the start goes on, and the registration repeats the check. The question
- * also reports this node's address to the others.
+ * also reports this node's address to the others. Their answers decide whether its security mode is
+ * allowed, too.
  *
  * <p>Wraps the controller's listener. The check runs once, in {@link #onOpened}: then the metadata
  * with the addresses of the other nodes are loaded, and the controller has not started yet.
@@ -94,6 +96,9 @@ final class OldCopyCheck implements ControllerListener {
                 } else if (!state.nodes().isEmpty() && !config.cluster().join().isEmpty()) {
                     warnOfJoin();
                 }
+            }
+            if (serves && search == null) {
+                SecurityStart.check(new SecurityFit(ports.mode(), state));
             }
         } catch (NodeStartException e) {
             refusal = e;
@@ -175,6 +180,9 @@ final class OldCopyCheck implements ControllerListener {
                 "asked {} addresses for the last session of this node: {}",
                 found.asked(),
                 found.session().isPresent() ? found.session().getAsLong() : "no answer");
+        if (serves) {
+            found = SecurityStart.check(others, found);
+        }
         boolean waits = false;
         while (true) {
             if (found.session().isPresent()) {

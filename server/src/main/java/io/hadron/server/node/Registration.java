@@ -1,16 +1,21 @@
 package io.hadron.server.node;
 
 import io.hadron.control.node.ReplicaDirector;
+import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataCommand.NodeStarted;
 import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeProfile;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.raft.ClusterController;
+import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.storage.StoreIdentity;
 import java.util.concurrent.ExecutionException;
@@ -88,6 +93,9 @@ final class Registration {
                         store.incarnation(),
                         ONLY_UNSYNCED,
                         System.currentTimeMillis());
+        if (known != null) {
+            reportMode(self, session); // first, so that a refused process never leads
+        }
         director.expect(session);
         SubmitResult result = callOff.await(() -> submit(command));
         if (!(result instanceof SubmitResult.Done(MetadataOutcome.NodeAccepted accepted))) {
@@ -98,8 +106,36 @@ final class Registration {
         LOG.info("node {} is session {}: {} new terms", self, session, accepted.newTerms());
         callOff.awaitDone(
                 () -> Waiting.until("the registration of this node", director::isRegistered));
+        if (known == null) {
+            reportMode(self, session);
+        }
         warnOfLosses(command);
         return session;
+    }
+
+    private void reportMode(NodeId self, long session)
+            throws NodeStartException, InterruptedException {
+        SecurityMode mode = config.security().mode();
+        MetadataView view = controller.current();
+        SecurityStart.check(new SecurityFit(mode, view));
+        // Alone, an open node needs no entry: no other member can secure the cluster meanwhile.
+        if (view.featureLevel() < FeatureLevel.ACCESS
+                || (mode == SecurityMode.OPEN
+                        && view.nodes().size() == 1
+                        && SecurityFit.registered(view, self) == mode)) {
+            return;
+        }
+        SubmitResult result =
+                callOff.await(
+                        () -> submit(new AccessCommand.ReportSecurityMode(self, session, mode)));
+        if (result instanceof SubmitResult.Done(MetadataOutcome.Rejected rejected)) {
+            Problem problem = rejected.problems().getFirst();
+            throw new NodeStartException(problem.message(), problem.advice());
+        } else if (!(result instanceof SubmitResult.Done)) {
+            throw new NodeStartException(
+                    "the security mode was not registered: " + result,
+                    "Start again when a majority of the cluster controller's voters runs.");
+        }
     }
 
     /** Sets the feature level of a new cluster, which has no older nodes yet. */
