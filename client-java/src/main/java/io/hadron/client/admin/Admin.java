@@ -248,6 +248,25 @@ public interface Admin {
     }
 
     /**
+     * Asks all nodes for their security modes, and for the callers that {@code required} would
+     * refuse.
+     *
+     * @throws HadronException.Defect with {@code UNKNOWN_METHOD} if the answering node is too old
+     *     for this call
+     */
+    default SecurityStatus security() {
+        throw new UnsupportedOperationException("this Admin knows no security modes");
+    }
+
+    /**
+     * Lets the nodes of a secured cluster start in weaker modes again. Running nodes keep their
+     * mode. Repeating the call changes nothing.
+     */
+    default SecurityStatus undoSecured() {
+        throw new UnsupportedOperationException("this Admin knows no security modes");
+    }
+
+    /**
      * Returns the newest entries of the audit log, the oldest of them first.
      *
      * @param limit largest number of entries, at least 1

@@ -145,7 +145,14 @@ public enum Method {
     /** UserDeleteRequest, Revoked. */
     USER_DELETE(80),
     /** AccessSyncRequest, AccessSyncResponse. Nodes ask each other after a revocation. */
-    ACCESS_SYNC(81);
+    ACCESS_SYNC(81),
+
+    /** SecurityRequest, SecurityResponse. */
+    SECURITY_STATUS(85),
+    /** SecurityRequest, SecurityResponse. Lets nodes start in weaker modes again. */
+    SECURITY_UNDO(86),
+    /** SecurityRequest, NodeSecurity of the answering node. */
+    SECURITY_NODE(87);
 
     private static final Method[] BY_NUMBER;
 

@@ -90,7 +90,11 @@ public final class Api {
 
     /** Returns the rows of all tables. */
     public static List<Operation<?>> operations() {
-        return Stream.of(DataOperations.TABLE, AdminOperations.TABLE, AccessOperations.TABLE)
+        return Stream.of(
+                        DataOperations.TABLE,
+                        AdminOperations.TABLE,
+                        AccessOperations.TABLE,
+                        SecureOperations.TABLE)
                 .flatMap(Table::rows)
                 .toList();
     }

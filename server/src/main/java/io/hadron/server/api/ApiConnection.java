@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApiConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiConnection.class);
-    private final Api api;
+    final Api api;
     final Channels channels = new Channels();
     final Checkpoint checkpoint;
     private final ConnectionQuota quota;

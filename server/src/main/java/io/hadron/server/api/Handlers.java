@@ -46,6 +46,7 @@ final class Handlers {
     final RebalanceAnswers rebalance;
     final UpgradeAnswers upgrades;
     final JoinAnswers joins;
+    final SecureAnswers secure;
 
     Handlers(
             ServerConfig config,
@@ -94,7 +95,9 @@ final class Handlers {
         this.nodes = new NodeAnswers(node, commands, fresh, status);
         this.rebalance = new RebalanceAnswers(commands, fresh, node.cluster());
         this.upgrades = new UpgradeAnswers(commands, fresh);
-        this.joins = new JoinAnswers(metadata, commands, node.membership());
+        this.joins =
+                new JoinAnswers(metadata, commands, node.membership(), config.security().mode());
+        this.secure = new SecureAnswers(config, node, commands, fresh);
     }
 
     AllocateProducerResponse newProducer() throws RequestFailure, InterruptedException {

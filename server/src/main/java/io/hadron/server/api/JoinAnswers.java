@@ -2,6 +2,7 @@ package io.hadron.server.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
@@ -10,6 +11,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.JoinAnswer;
 import io.hadron.proto.wire.JoinBody;
@@ -17,6 +19,7 @@ import io.hadron.proto.wire.JoinRequest;
 import io.hadron.proto.wire.JoinResponse;
 import io.hadron.server.cluster.JoinProofs;
 import io.hadron.server.cluster.Membership;
+import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.cluster.Whereabouts;
 import io.hadron.server.config.HostPort;
 import java.nio.ByteBuffer;
@@ -33,8 +36,14 @@ final class JoinAnswers {
     private final Supplier<MetadataView> metadata;
     private final Commands commands;
     private final Membership membership;
+    private final SecurityMode mode;
 
-    JoinAnswers(Supplier<MetadataView> metadata, Commands commands, Membership membership) {
+    JoinAnswers(
+            Supplier<MetadataView> metadata,
+            Commands commands,
+            Membership membership,
+            SecurityMode mode) {
+        this.mode = mode;
         this.metadata = metadata;
         this.commands = commands;
         this.membership = membership;
@@ -87,7 +96,7 @@ final class JoinAnswers {
         if (whereabouts == null) {
             throw new RequestFailure(ErrorCode.NOT_READY, "the node is starting");
         }
-        return whereabouts.answer(cluster(), body);
+        return whereabouts.answer(cluster(), body).toBuilder().setSecurityMode(mode.word()).build();
     }
 
     private static UUID storeId(JoinBody body) throws RequestFailure {
@@ -114,6 +123,13 @@ final class JoinAnswers {
                             + ", this cluster has "
                             + storage
                             + "; start the version that the cluster runs");
+        }
+        SecurityFit.Misfit misfit = SecurityFit.ofNewNode(body, metadata.get());
+        if (misfit != null) {
+            throw new RequestFailure(
+                    Failures.builder(ErrorCode.INVALID_REQUEST, misfit.message())
+                            .setAdvice(misfit.advice())
+                            .build());
         }
         NodeId node = register(body);
         boolean admitted = false;

@@ -11,6 +11,7 @@ import io.hadron.proto.wire.AccessSyncRequest;
 import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.proto.wire.NodeSecurity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,10 @@ import java.util.Set;
 
 /** The state of the cluster beyond its metadata, as far as this node knows it. */
 public interface ClusterSight {
+
+    /** The client name of a node at another node's broker port. */
+    String NODE_CLIENT = WireCall.CLIENT;
+
     /** The control groups that have stopped for good on a node, by node. */
     Map<NodeId, Set<Long>> stopped();
 
@@ -58,6 +63,15 @@ public interface ClusterSight {
      * @throws IOException if the node does not answer, or is too old for the question
      */
     default BacklogResponse backlog(NodeInfo node, BacklogRequest request) throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
+    }
+
+    /**
+     * Asks another node for its security settings, and for the callers that it tolerates. Blocks.
+     *
+     * @throws IOException if the node does not answer
+     */
+    default NodeSecurity security(NodeInfo node) throws IOException {
         throw new IOException("node " + node.id() + " is out of reach");
     }
 

@@ -15,6 +15,8 @@ import io.hadron.proto.wire.AccessSyncRequest;
 import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.proto.wire.NodeSecurity;
+import io.hadron.proto.wire.SecurityRequest;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.network.NodePorts;
 import java.io.IOException;
@@ -128,6 +130,15 @@ final class MemberSight implements ClusterSight {
     public AccessSyncResponse syncAccess(NodeInfo node, AccessSyncRequest request)
             throws IOException {
         return ask(node, Method.ACCESS_SYNC, request, AccessSyncResponse.parser());
+    }
+
+    @Override
+    public NodeSecurity security(NodeInfo node) throws IOException {
+        return ask(
+                node,
+                Method.SECURITY_NODE,
+                SecurityRequest.getDefaultInstance(),
+                NodeSecurity.parser());
     }
 
     private <A extends MessageLite> A ask(

@@ -20,6 +20,7 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.Recovery;
+import io.hadron.client.admin.SecurityStatus;
 import io.hadron.client.admin.SeekOptions;
 import io.hadron.client.admin.SeekResult;
 import io.hadron.client.admin.StreamMetadata;
@@ -198,6 +199,16 @@ public final class AdminCalls implements Admin {
     @Override
     public LevelChange upgrade(boolean dryRun) {
         return cluster.upgrade(dryRun);
+    }
+
+    @Override
+    public SecurityStatus security() {
+        return cluster.security();
+    }
+
+    @Override
+    public SecurityStatus undoSecured() {
+        return cluster.undoSecured();
     }
 
     @Override

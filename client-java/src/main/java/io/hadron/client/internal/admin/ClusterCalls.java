@@ -6,6 +6,7 @@ import io.hadron.client.admin.LevelChange;
 import io.hadron.client.admin.NodeGroup;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.client.admin.NodeRole;
+import io.hadron.client.admin.SecurityStatus;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.AuditRequest;
@@ -19,6 +20,8 @@ import io.hadron.proto.wire.NodeSetRequest;
 import io.hadron.proto.wire.NodeStatus;
 import io.hadron.proto.wire.RebalanceRequest;
 import io.hadron.proto.wire.RebalanceResponse;
+import io.hadron.proto.wire.SecurityRequest;
+import io.hadron.proto.wire.SecurityResponse;
 import io.hadron.proto.wire.StatusRequest;
 import io.hadron.proto.wire.StatusResponse;
 import io.hadron.proto.wire.UpgradeRequest;
@@ -99,6 +102,20 @@ final class ClusterCalls {
                         RebalanceRequest.getDefaultInstance(),
                         RebalanceResponse.parser())
                 .getMoves();
+    }
+
+    SecurityStatus security() {
+        return askSecurity(Method.SECURITY_STATUS);
+    }
+
+    SecurityStatus undoSecured() {
+        return askSecurity(Method.SECURITY_UNDO);
+    }
+
+    private SecurityStatus askSecurity(Method method) {
+        return SecurityFromWire.status(
+                calls.call(
+                        method, SecurityRequest.getDefaultInstance(), SecurityResponse.parser()));
     }
 
     LevelChange upgrade(boolean dryRun) {

@@ -17,6 +17,7 @@ public final class WouldRefuse {
     /**
      * @param caller the id of the caller's identity
      * @param client the name that the client gave itself
+     * @param connection the newest connection with such a request
      */
     public record Entry(
             String caller,
@@ -25,11 +26,12 @@ public final class WouldRefuse {
             String operation,
             String reason,
             long count,
-            long lastMs) {}
+            long lastMs,
+            long connection) {}
 
     private record Key(String caller, String client, String host, String operation, String reason) {
-        Entry entry(long count, long lastMs) {
-            return new Entry(caller, client, host, operation, reason, count, lastMs);
+        Entry entry(long count, long lastMs, long connection) {
+            return new Entry(caller, client, host, operation, reason, count, lastMs, connection);
         }
     }
 
@@ -45,8 +47,11 @@ public final class WouldRefuse {
         String cut = reason.substring(0, Math.min(reason.length(), MAX_REASON));
         Key key = new Key(caller.identity().id(), caller.name(), caller.host(), operation, cut);
         Entry earlier = entries.get(key);
+        long connection = Math.max(caller.connection(), earlier == null ? 0 : earlier.connection);
         entries.putFirst(
-                key, key.entry(earlier == null ? 1 : earlier.count + 1, clockMs.getAsLong()));
+                key,
+                key.entry(
+                        earlier == null ? 1 : earlier.count + 1, clockMs.getAsLong(), connection));
         if (entries.size() > MAX_ENTRIES) {
             entries.pollLastEntry();
             dropped++;
