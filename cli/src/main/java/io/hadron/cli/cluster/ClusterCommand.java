@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
             ClusterCommand.Status.class,
             ClusterCommand.Rebalance.class,
             UpgradeCommand.class,
+            SecureCommand.class,
             RecoverCommand.class,
             AuditCommand.class
         })

@@ -86,6 +86,7 @@ final class Checkup {
                             ? Check.ok("connection", url + ", ready")
                             : Check.warn("connection", url + ", not ready", "hadron wait cluster"));
             versions(status);
+            checks.addAll(SecurityChecks.of(session.admin()));
             if (AuditTrail.isUnavailable(status)) {
                 checks.add(
                         Check.warn(
