@@ -131,7 +131,7 @@ record SecureAnswers(
                         .setNode(node.self().value())
                         .setMode(config.security().mode().word())
                         .setTls(config.listen().tls().isSet());
-        for (SecurityWarning warning : SecurityWarning.of(config)) {
+        for (SecurityWarning warning : warnings(api)) {
             own.addWarnings(
                     SettingWarning.newBuilder()
                             .setText(warning.text())
@@ -142,6 +142,17 @@ record SecureAnswers(
         return own.addAllCallers(callers.subList(0, shown))
                 .setCallersOmitted(callers.size() - shown + api.wouldRefuse().dropped())
                 .build();
+    }
+
+    private List<SecurityWarning> warnings(Api api) {
+        List<SecurityWarning> all = new ArrayList<>(SecurityWarning.of(config));
+        for (String trouble : node.cluster().certificateTroubles()) {
+            all.add(new SecurityWarning(trouble, "replace the node's certificate files"));
+        }
+        for (String trouble : api.admissions().signedTokens().troubles()) {
+            all.add(new SecurityWarning(trouble, "check the Issuer and its provider"));
+        }
+        return all;
     }
 
     /**

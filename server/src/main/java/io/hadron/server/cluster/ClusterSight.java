@@ -44,6 +44,11 @@ public interface ClusterSight {
         return Map.of();
     }
 
+    /** The problems of this node's certificates, such as a near expiry. */
+    default List<String> certificateTroubles() {
+        return List.of();
+    }
+
     /** The latest time on the clocks of this node and the others. */
     default long latestTimeMs() {
         return System.currentTimeMillis();

@@ -11,6 +11,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.tls.TlsFileException;
 import io.hadron.proto.wire.AccessSyncRequest;
 import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
@@ -60,6 +61,17 @@ final class MemberSight implements ClusterSight {
     public List<NodeId> missing() {
         MemberParts known = parts.get();
         return known == null ? List.of() : known.watch().missing();
+    }
+
+    @Override
+    public List<String> certificateTroubles() {
+        try {
+            return ports.tls().certificates().stream()
+                    .flatMap(one -> one.troubles().stream())
+                    .toList();
+        } catch (TlsFileException e) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
     }
 
     @Override
