@@ -46,7 +46,7 @@ public final class LogoutCommand extends CliCommand {
             return print(
                     session, name, client.admin().access().logout(), "Logged out of " + name + ".");
         } catch (HadronException | OperationFailure e) {
-            if (e instanceof HadronException.Unauthorized refused && !isFromTls(refused)) {
+            if (e instanceof HadronException.Unauthorized refused && !Session.isFromTls(refused)) {
                 session.say(refused.fault().message());
                 return print(
                         session,
@@ -58,16 +58,6 @@ public final class LogoutCommand extends CliCommand {
                     "The session is forgotten here, but a copy may work until it expires. hadron user passwd ends all sessions of a user.");
             throw e;
         }
-    }
-
-    /** A failed handshake says nothing about the session. */
-    private static boolean isFromTls(HadronException failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof IOException) {
-                return true;
-            }
-        }
-        return failure.fault().message().contains("TLS");
     }
 
     private static int print(

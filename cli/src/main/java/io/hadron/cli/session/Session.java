@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,9 @@ public final class Session implements Call, AutoCloseable {
         try {
             return step.apply(builder(to));
         } catch (HadronException.Unavailable | HadronException.TimedOut e) {
-            if (e.code() == ErrorCode.OVERLOADED || e.code() == ErrorCode.CONTROLLER_UNAVAILABLE) {
+            if (e.code() == ErrorCode.OVERLOADED
+                    || e.code() == ErrorCode.CONTROLLER_UNAVAILABLE
+                    || isFromTls(e)) {
                 throw e; // a node has answered
             }
             throw new OperationFailure(
@@ -119,6 +122,16 @@ public final class Session implements Call, AutoCloseable {
                             + " context use NAME; hadron doctor checks the environment",
                     e);
         }
+    }
+
+    /** Tells whether a TLS handshake has failed, so that the node has seen no token. */
+    public static boolean isFromTls(HadronException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SSLException) {
+                return true;
+            }
+        }
+        return failure.fault().message().contains("TLS");
     }
 
     private ClientBuilder builder(Target to) {
