@@ -33,6 +33,9 @@ class UsageTest {
                         "cluster",
                         "node",
                         "doctor",
+                        "login",
+                        "token",
+                        "user",
                         "context",
                         "completion",
                         "bench",
@@ -45,7 +48,7 @@ class UsageTest {
                         "test")) {
             assertThat(help.out()).containsPattern("(?m)^    " + command + " +[A-Z]");
         }
-        for (String later : List.of("user", "token", "backup")) {
+        for (String later : List.of("backup")) {
             assertThat(help.out()).doesNotContainPattern("(?m)^    " + later + " ");
         }
     }
