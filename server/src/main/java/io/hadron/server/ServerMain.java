@@ -6,8 +6,7 @@ import io.hadron.server.config.HomePath;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.NameLookups;
 import io.hadron.server.config.ServerConfig;
-import io.hadron.server.dev.DevCluster;
-import io.hadron.server.dev.DevLayout;
+import io.hadron.server.dev.DevSecurity;
 import io.hadron.server.logging.LogSetup;
 import io.hadron.server.logging.StandardError;
 import io.hadron.server.node.ControllerRecovery;
@@ -15,7 +14,6 @@ import io.hadron.server.node.HadronNode;
 import io.hadron.server.node.NodeStartException;
 import io.hadron.server.session.OutOfMemory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
@@ -24,7 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,16 +40,16 @@ import picocli.CommandLine.TypeConversionException;
         description = "Runs a node in the foreground. SIGTERM stops it cleanly.",
         mixinStandardHelpOptions = true,
         subcommands = {
-            ServerMain.Dev.class,
+            DevCommand.class,
             ServerMain.Start.class,
             ServerMain.Recover.class,
             AdminTokenCommand.class
         })
 public final class ServerMain {
     private static final Logger LOG = LoggerFactory.getLogger(ServerMain.class);
-    private static final int FAILED = 1;
-    private static final int USAGE = 2;
-    private static final NodeStop STOP = new NodeStop();
+    static final int FAILED = 1;
+    static final int USAGE = 2;
+    static final NodeStop STOP = new NodeStop();
 
     private ServerMain() {}
 
@@ -104,121 +101,6 @@ public final class ServerMain {
                         + failure.getCommandLine().getCommandSpec().qualifiedName()
                         + " --help");
         return USAGE;
-    }
-
-    /** {@code hadron server dev}. */
-    @Command(
-            name = "dev",
-            description =
-                    "A node, or a cluster of several, for development, without a configuration file.",
-            mixinStandardHelpOptions = true)
-    static final class Dev implements Callable<Integer> {
-        @Option(
-                names = "--data",
-                description =
-                        "Data directory (default: .hadron/dev; of a cluster: .hadron/dev-cluster).")
-        private @Nullable Path data;
-
-        @Option(
-                names = "--port",
-                description =
-                        "Broker port, 0 for any (default: ${DEFAULT-VALUE}). Of a cluster: the first node's.",
-                defaultValue = "7400")
-        private int port;
-
-        @Option(
-                names = "--http-port",
-                description =
-                        "Admin HTTP port, 0 for any (default: ${DEFAULT-VALUE}). Of a cluster: the first node's.",
-                defaultValue = "7480")
-        private int httpPort;
-
-        @Option(
-                names = "--nodes",
-                description = "Nodes, each a process of its own (default: ${DEFAULT-VALUE}).",
-                defaultValue = "1")
-        private int nodes;
-
-        @Option(
-                names = "--end-with-input",
-                hidden = true,
-                description = "Stop when standard input ends.")
-        private boolean endWithInput;
-
-        @Option(names = "--after", hidden = true, description = "Begin when this file exists.")
-        private @Nullable Path after;
-
-        @Override
-        public Integer call() throws InterruptedException, IOException {
-            if (nodes < 1 || nodes > DevLayout.MAX_NODES) {
-                System.err.println("error: --nodes must be 1 to " + DevLayout.MAX_NODES);
-                return USAGE;
-            }
-            return nodes == 1 ? node() : cluster();
-        }
-
-        private int node() throws InterruptedException {
-            Map<String, String> settings =
-                    new HashMap<>(ConfigLoader.ownVariables(System.getenv()));
-            settings.put("HADRON_NODE_DATA", orElse(".hadron/dev").toAbsolutePath().toString());
-            settings.put("HADRON_LISTEN_PORT", Integer.toString(port));
-            settings.put("HADRON_ADMIN_PORT", Integer.toString(httpPort));
-            // With a secret, other nodes may join and later look for this node at the same address.
-            boolean alone = settings.getOrDefault("HADRON_CLUSTER_SECRET", "").isEmpty();
-            int controllerPort = alone ? 0 : DevLayout.controllerPort(httpPort, 0);
-            settings.putIfAbsent("HADRON_CONTROLLER_PORT", Integer.toString(controllerPort));
-            settings.putIfAbsent(
-                    "HADRON_PEER_PORT", Integer.toString(DevLayout.peerPort(controllerPort)));
-            if (endWithInput) {
-                Thread.ofPlatform().name("input").daemon(true).start(Dev::endWithInput);
-            }
-            while (after != null && !Files.exists(after)) {
-                TimeUnit.MILLISECONDS.sleep(5);
-            }
-            return run(() -> ConfigLoader.fromEnvironment(settings));
-        }
-
-        private int cluster() throws InterruptedException, IOException {
-            DevLayout layout;
-            try {
-                layout =
-                        DevLayout.open(
-                                orElse(".hadron/dev-cluster").toAbsolutePath(),
-                                nodes,
-                                port,
-                                httpPort);
-            } catch (IllegalArgumentException e) {
-                System.err.println("error: " + e.getMessage());
-                return USAGE;
-            } catch (IOException e) {
-                System.err.println(
-                        "error: data directory "
-                                + orElse(".hadron/dev-cluster").toAbsolutePath()
-                                + " cannot be used: "
-                                + e);
-                System.err.println(
-                        "Check that it may be written, or name another one with --data.");
-                return FAILED;
-            }
-            STOP.disarm();
-            return new DevCluster(layout).run();
-        }
-
-        private Path orElse(String directory) {
-            return data == null ? Path.of(directory) : data;
-        }
-
-        /** Ends the process when standard input ends: the parent process is gone. */
-        private static void endWithInput() {
-            try {
-                while (System.in.read() >= 0) {
-                    // Ignore all input.
-                }
-            } catch (IOException e) {
-                System.err.println("standard input: " + e);
-            }
-            System.exit(0);
-        }
     }
 
     /** {@code hadron server start}. */
@@ -338,7 +220,7 @@ public final class ServerMain {
 
     private static int run(ConfigReading source) throws InterruptedException {
         long begun = System.nanoTime();
-        return run(source, config -> serve(config, begun));
+        return run(source, config -> serve(config, begun, null));
     }
 
     static int run(ConfigReading source, Action action) throws InterruptedException {
@@ -360,7 +242,7 @@ public final class ServerMain {
         }
     }
 
-    private static int serve(ServerConfig config, long begun)
+    static int serve(ServerConfig config, long begun, @Nullable DevSecurity security)
             throws NodeStartException, InterruptedException {
         HadronNode node;
         try {
@@ -371,14 +253,29 @@ public final class ServerMain {
                     .await(); // the thread that has cancelled the start ends the process
             return 0;
         }
+        String url =
+                (config.listen().tls().isSet() ? "hadron+tls://" : "hadron://")
+                        + HostPort.inAddress(config.listen().hostForClients())
+                        + ":"
+                        + node.port();
+        if (security != null) {
+            try {
+                System.out.print(security.exports(url));
+            } catch (IOException e) {
+                node.close();
+                throw new NodeStartException(
+                        "there is no token for clients: " + e,
+                        "See the log above, or name another directory with --data.");
+            }
+        }
         long millis = (System.nanoTime() - begun) / 1_000_000;
         // One write, so that a script never reads half of the line.
         System.out.print(
                 String.format(
                         Locale.ROOT,
-                        "ready hadron://%s:%d http://%s:%d data=%s pid=%d in %d ms%n",
-                        HostPort.inAddress(config.listen().hostForClients()),
-                        node.port(),
+                        "ready %s %s://%s:%d data=%s pid=%d in %d ms%n",
+                        url,
+                        config.admin().tlsOr(config.listen()).isSet() ? "https" : "http",
                         HostPort.inAddress(config.admin().host()),
                         node.adminPort(),
                         config.node().data(),

@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 
 /**
  * The line that a node or a dev cluster prints when it serves: {@code ready hadron://...
- * http://...}.
+ * http://...}, with {@code hadron+tls} and {@code https} for ports with a certificate.
  */
 public record ReadyLine(String text) {
     public static boolean matches(String line) {
@@ -13,7 +13,7 @@ public record ReadyLine(String text) {
 
     /** Returns the URL for clients. A cluster names all its nodes. */
     public String url() {
-        return word("hadron://");
+        return word("hadron");
     }
 
     /** Returns the broker port of a single node. */
@@ -23,7 +23,7 @@ public record ReadyLine(String text) {
 
     /** Returns the HTTP port of a single node. */
     public int httpPort() {
-        return portOf(word("http://"));
+        return portOf(word("http"));
     }
 
     private String word(String start) {

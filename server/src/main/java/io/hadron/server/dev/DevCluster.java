@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,13 +34,15 @@ public final class DevCluster {
     private static final @Nullable String RECORD = System.getProperty("hadron.dev.record");
 
     private final DevLayout layout;
+    private final @Nullable DevSecurity security;
     private final List<NodeProcess> nodes = new ArrayList<>();
     private volatile boolean stopping;
 
     /** Stays 0 if a signal stops the cluster. */
     private volatile int exitCode;
 
-    public DevCluster(DevLayout layout) {
+    public DevCluster(DevLayout layout, @Nullable DevSecurity security) {
+        this.security = security;
         this.layout = layout;
     }
 
@@ -58,8 +61,13 @@ public final class DevCluster {
                                     stop();
                                     StandardError.halt(exitCode);
                                 }));
+        String url =
+                (security == null ? "hadron://" : "hadron+tls://") + addresses(layout.places());
         try {
             start();
+            if (security != null) {
+                System.out.print(security.exports(url));
+            }
         } catch (IOException | ExecutionException | TimeoutException e) {
             if (stopping) {
                 return exitCode; // the nodes end because this process has stopped them
@@ -75,8 +83,8 @@ public final class DevCluster {
         // One write: the nodes may log to the same file.
         System.out.print(
                 String.format(
-                        "ready hadron://%s nodes=%d data=%s in %d ms%n",
-                        addresses(layout.places()),
+                        "ready %s nodes=%d data=%s in %d ms%n",
+                        url,
                         nodes.size(),
                         layout.data(),
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)));
@@ -181,6 +189,7 @@ public final class DevCluster {
         return NodeCommand.java(flags, Jvm.ownClasses())
                 .dev(place.data(), place.port(), place.httpPort())
                 .arguments("--end-with-input")
+                .set(security == null ? Map.of() : security.settings())
                 .set("HADRON_NODE_ID", place.name())
                 .set("HADRON_CLUSTER_SECRET", layout.secret())
                 .set("HADRON_CONTROLLER_PORT", Integer.toString(place.controllerPort()))

@@ -1,0 +1,153 @@
+package io.hadron.server;
+
+import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.dev.DevCluster;
+import io.hadron.server.dev.DevLayout;
+import io.hadron.server.dev.DevSecurity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hadron server dev}. */
+@Command(
+        name = "dev",
+        description =
+                "A node, or a cluster of several, for development, without a configuration file.",
+        mixinStandardHelpOptions = true)
+final class DevCommand implements Callable<Integer> {
+    @Option(
+            names = "--data",
+            description =
+                    "Data directory (default: .hadron/dev; of a cluster: .hadron/dev-cluster).")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--port",
+            description =
+                    "Broker port, 0 for any (default: ${DEFAULT-VALUE}). Of a cluster: the first node's.",
+            defaultValue = "7400")
+    private int port;
+
+    @Option(
+            names = "--http-port",
+            description =
+                    "Admin HTTP port, 0 for any (default: ${DEFAULT-VALUE}). Of a cluster: the first node's.",
+            defaultValue = "7480")
+    private int httpPort;
+
+    @Option(
+            names = "--nodes",
+            description = "Nodes, each a process of its own (default: ${DEFAULT-VALUE}).",
+            defaultValue = "1")
+    private int nodes;
+
+    @Option(
+            names = "--secure",
+            description =
+                    "Demand TLS and a token, and print the variables for clients. The default data directory ends in -secure.")
+    private boolean secure;
+
+    @Option(
+            names = "--end-with-input",
+            hidden = true,
+            description = "Stop when standard input ends.")
+    private boolean endWithInput;
+
+    @Option(names = "--after", hidden = true, description = "Begin when this file exists.")
+    private @Nullable Path after;
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        if (nodes < 1 || nodes > DevLayout.MAX_NODES) {
+            System.err.println("error: --nodes must be 1 to " + DevLayout.MAX_NODES);
+            return ServerMain.USAGE;
+        }
+        return nodes == 1 ? node() : cluster();
+    }
+
+    private int node() throws InterruptedException {
+        Map<String, String> settings = new HashMap<>(ConfigLoader.ownVariables(System.getenv()));
+        settings.put("HADRON_NODE_DATA", orElse(".hadron/dev").toAbsolutePath().toString());
+        settings.put("HADRON_LISTEN_PORT", Integer.toString(port));
+        settings.put("HADRON_ADMIN_PORT", Integer.toString(httpPort));
+        // With a secret, other nodes may join and later look for this node at the same address.
+        boolean alone = settings.getOrDefault("HADRON_CLUSTER_SECRET", "").isEmpty();
+        int controllerPort = alone ? 0 : DevLayout.controllerPort(httpPort, 0);
+        settings.putIfAbsent("HADRON_CONTROLLER_PORT", Integer.toString(controllerPort));
+        settings.putIfAbsent(
+                "HADRON_PEER_PORT", Integer.toString(DevLayout.peerPort(controllerPort)));
+        if (endWithInput) {
+            Thread.ofPlatform().name("input").daemon(true).start(DevCommand::endWithInput);
+        }
+        while (after != null && !Files.exists(after)) {
+            TimeUnit.MILLISECONDS.sleep(5);
+        }
+        Path folder = orElse(".hadron/dev");
+        DevSecurity security;
+        try {
+            security = security(folder, folder);
+        } catch (IOException | IllegalArgumentException e) {
+            return unusableData(folder, e);
+        }
+        if (security != null) {
+            settings.putAll(security.settings());
+        }
+        long begun = System.nanoTime();
+        return ServerMain.run(
+                () -> ConfigLoader.fromEnvironment(settings),
+                config -> ServerMain.serve(config, begun, security));
+    }
+
+    private int cluster() throws InterruptedException, IOException {
+        DevLayout layout;
+        DevSecurity security;
+        try {
+            layout =
+                    DevLayout.open(
+                            orElse(".hadron/dev-cluster").toAbsolutePath(), nodes, port, httpPort);
+            security = security(layout.data(), layout.places().getFirst().data());
+        } catch (IllegalArgumentException e) {
+            System.err.println("error: " + e.getMessage());
+            return ServerMain.USAGE;
+        } catch (IOException e) {
+            return unusableData(orElse(".hadron/dev-cluster"), e);
+        }
+        ServerMain.STOP.disarm();
+        return new DevCluster(layout, security).run();
+    }
+
+    private @Nullable DevSecurity security(Path folder, Path firstNode) throws IOException {
+        return secure ? DevSecurity.prepare(folder, firstNode, System.getenv()) : null;
+    }
+
+    private static int unusableData(Path folder, Exception cause) {
+        System.err.println(
+                "error: data directory " + folder.toAbsolutePath() + " cannot be used: " + cause);
+        System.err.println("Check that it may be written, or name another one with --data.");
+        return ServerMain.FAILED;
+    }
+
+    /** A secured node refuses a later open start, so it does not take the open node's data. */
+    private Path orElse(String directory) {
+        return data == null ? Path.of(secure ? directory + "-secure" : directory) : data;
+    }
+
+    /** Ends the process when standard input ends: the parent process is gone. */
+    private static void endWithInput() {
+        try {
+            while (System.in.read() >= 0) {
+                // Ignore all input.
+            }
+        } catch (IOException e) {
+            System.err.println("standard input: " + e);
+        }
+        System.exit(0);
+    }
+}
