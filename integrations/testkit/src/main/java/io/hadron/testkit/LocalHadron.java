@@ -3,6 +3,7 @@ package io.hadron.testkit;
 import io.hadron.client.Committed;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
@@ -19,6 +20,7 @@ import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.core.model.FileText;
+import io.hadron.core.model.SecurityMode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -59,6 +62,7 @@ public final class LocalHadron implements HadronClient {
     private final LocalNode node;
     private final VirtualShard shard;
     private final HadronClient client;
+    private final AtomicInteger tokens = new AtomicInteger();
     private volatile Duration patience = Duration.ofSeconds(5);
 
     /**
@@ -72,12 +76,45 @@ public final class LocalHadron implements HadronClient {
     LocalHadron(LocalNode node) {
         this.node = node;
         this.shard = node.shard();
-        this.client = HadronClient.builder(url()).name("test").eventLoops(1).connect();
+        this.client =
+                HadronClient.builder(url())
+                        .name("test")
+                        .token(node.adminToken())
+                        .eventLoops(1)
+                        .connect();
     }
 
     /** Starts an empty broker. It listens on a free loopback port. */
     public static LocalHadron start() {
         return new LocalHadron(LocalNode.start());
+    }
+
+    /**
+     * Starts an empty broker that checks tokens and rights, without TLS. The returned client is an
+     * admin.
+     */
+    public static LocalHadron startSecured() {
+        return new LocalHadron(LocalNode.start(SecurityMode.REQUIRED));
+    }
+
+    /**
+     * Creates a token with these roles, and returns its secret.
+     *
+     * @throws IllegalStateException unless the broker is {@link #startSecured secured}
+     */
+    public String token(String... roles) {
+        if (node.adminToken() == null) {
+            throw new IllegalStateException(
+                    "this broker allows everything: use LocalHadron.startSecured()");
+        }
+        return admin().access()
+                .createToken("test-" + tokens.incrementAndGet(), List.of(roles))
+                .secret();
+    }
+
+    /** Connects a client with a new {@link #token token} of these roles. The caller closes it. */
+    public HadronClient connectAs(String... roles) {
+        return HadronClient.builder(url()).name("test").token(token(roles)).connect();
     }
 
     /** Returns the URL for further clients. Those in this process follow the broker's clock. */

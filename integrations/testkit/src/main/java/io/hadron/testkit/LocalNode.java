@@ -13,9 +13,11 @@ import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.session.Identity;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
@@ -25,6 +27,9 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SecurityMode;
+import io.hadron.core.model.TokenHash;
+import io.hadron.proto.AccessTokens;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
 import io.hadron.server.cluster.ClusterSight;
@@ -57,7 +62,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a node that a local broker needs: the real drivers and request handlers, on a store
@@ -68,9 +77,11 @@ final class LocalNode implements AutoCloseable {
     private static final long MEMORY_BYTES = 16L << 20;
     private static final NodeId SELF = LocalController.SELF;
 
-    private final ServerConfig config =
-            ConfigLoader.fromEnvironment(
-                    Map.of("HADRON_LISTEN_PORT", "0", "HADRON_NETWORK_IO_THREADS", "1"));
+    private final ServerConfig config;
+    private final @Nullable String adminToken;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("local-access").daemon().factory());
     private final UUID cluster = UUID.randomUUID();
     private final UUID storeId = UUID.randomUUID();
     private final Partitions partitions = new Partitions();
@@ -78,20 +89,34 @@ final class LocalNode implements AutoCloseable {
     private final MemoryStore store = openStore();
     private final VirtualShard shard = new VirtualShard(store, MEMORY_BYTES);
     private final LocalController controller = new LocalController(shard::now);
-    private final ReplicaDirector director = director();
+    private final ReplicaDirector director;
     private final Api api;
     private final NetworkServer network;
     private final Runnable takeClockBack;
 
     static LocalNode start() {
+        return start(SecurityMode.OPEN);
+    }
+
+    static LocalNode start(SecurityMode mode) {
         try {
-            return new LocalNode();
+            return new LocalNode(mode);
         } catch (IOException e) {
             throw new UncheckedIOException("the local broker cannot listen on loopback", e);
         }
     }
 
-    private LocalNode() throws IOException {
+    private LocalNode(SecurityMode mode) throws IOException {
+        config =
+                ConfigLoader.fromEnvironment(
+                        Map.of(
+                                "HADRON_LISTEN_PORT",
+                                "0",
+                                "HADRON_NETWORK_IO_THREADS",
+                                "1",
+                                "HADRON_SECURITY_MODE",
+                                mode.word()));
+        director = director();
         ServingWatch watch = new ServingWatch(controller::current);
         controller.listen((state, events) -> {
             director.onEvents(state, events);
@@ -127,6 +152,19 @@ final class LocalNode implements AutoCloseable {
                 started instanceof MetadataOutcome.NodeAccepted,
                 "the local node was not accepted: %s",
                 started);
+        adminToken = mode == SecurityMode.OPEN ? null : AccessTokens.draw();
+        if (adminToken != null) {
+            TokenHash hash = TokenHash.of(AccessTokens.hash(adminToken));
+            var _ =
+                    controller.apply(
+                            new AccessCommand.ReplaceAdminToken(hash, Identity.NODE.id(), now));
+            var _ = timer.scheduleWithFixedDelay(api.admissions()::tick, 1, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Returns null for an open broker. */
+    @Nullable String adminToken() {
+        return adminToken;
     }
 
     private MemoryStore openStore() {
@@ -243,6 +281,8 @@ final class LocalNode implements AutoCloseable {
 
     @Override
     public void close() {
+        timer.close();
+        api.admissions().signedTokens().close();
         takeClockBack.run();
         network.close();
         director.close();

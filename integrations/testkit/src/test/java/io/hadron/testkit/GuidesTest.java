@@ -1,9 +1,12 @@
 package io.hadron.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
@@ -137,6 +140,18 @@ class GuidesTest {
 
             hadron.advance(Duration.ofHours(24));
             assertThat(hadron.outputs("shop/stock")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aRole() {
+        String roles =
+                "{kind: Role, metadata: {name: checkout}, spec: {allow: [{namespace: shop, publish: [orders]}]}}";
+        try (LocalHadron hadron = LocalHadron.startSecured().apply(documents).applyYaml(roles);
+                HadronClient checkout = hadron.connectAs("checkout")) {
+            checkout.publisher("shop/orders").publish(Event.record(null, "17"));
+            assertThatThrownBy(() -> checkout.reader("shop/payments").open())
+                    .isInstanceOf(HadronException.Unauthorized.class);
         }
     }
 }
