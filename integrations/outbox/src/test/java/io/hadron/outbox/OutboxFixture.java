@@ -2,6 +2,8 @@ package io.hadron.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.client.ClientBuilder;
+import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.fixtures.database.TableFixture;
 import io.hadron.testkit.LocalHadron;
@@ -11,9 +13,9 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 
-/** Runs a connector between a real database and a broker in this process. */
+/** Runs a connector between a real database and a secured broker in this process. */
 abstract class OutboxFixture extends TableFixture {
-    static final LocalHadron NODE = LocalHadron.start();
+    static final LocalHadron NODE = LocalHadron.startSecured();
     private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
     RunningConnector connector;
@@ -21,6 +23,18 @@ abstract class OutboxFixture extends TableFixture {
     OutboxFixture(String dialect) {
         super(dialect, "test-" + NAMESPACES.incrementAndGet());
         NODE.applyYaml("{kind: Namespace, metadata: {name: " + namespace + "}}");
+        allow("publish: ['*'], consume: ['*']");
+    }
+
+    /** Sets the rights of the connector in its namespace. */
+    final void allow(String rights) {
+        NODE.applyYaml(
+                "{kind: Role, metadata: {name: %s}, spec: {allow: [{namespace: %s, %s}]}}"
+                        .formatted(namespace, namespace, rights));
+    }
+
+    ClientBuilder client() {
+        return HadronClient.builder(NODE.url()).token(NODE.token(namespace));
     }
 
     @AfterEach
@@ -49,7 +63,7 @@ abstract class OutboxFixture extends TableFixture {
     /** Starts a connector for the table and the stream, in place of the one before. */
     void connect(String settings) throws Exception {
         stopConnector();
-        connector = new RunningConnector(NODE.url(), namespace, file(usual() + settings));
+        connector = new RunningConnector(client(), namespace, file(usual() + settings));
     }
 
     List<Message> records() {

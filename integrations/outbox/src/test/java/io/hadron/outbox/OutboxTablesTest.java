@@ -119,7 +119,7 @@ class OutboxTablesTest extends OutboxFixture {
     @Test
     void aBatchThatWaitsIsReportedAndOutlivesItsStream() throws Exception {
         usualTable();
-        try (HadronClient client = HadronClient.connect(NODE.url())) {
+        try (HadronClient client = NODE.connectAs("admin")) {
             Transaction open = client.begin();
             open.publish(stream, Event.record("key", "other").id(2));
             eventually(() ->

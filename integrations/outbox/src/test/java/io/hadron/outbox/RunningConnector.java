@@ -2,6 +2,7 @@ package io.hadron.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.client.ClientBuilder;
 import io.hadron.client.HadronClient;
 import io.hadron.ddl.SourceFile;
 import java.io.IOException;
@@ -21,15 +22,14 @@ final class RunningConnector implements AutoCloseable {
     private final List<String> said = new CopyOnWriteArrayList<>();
     private final Thread thread;
 
-    RunningConnector(String url, String namespace, String file) throws IOException {
+    RunningConnector(ClientBuilder builder, String namespace, String file) throws IOException {
         OutboxConfig config =
                 OutboxConfig.parse(new SourceFile(file, Files.readString(Path.of(file))), Map.of());
         thread =
                 Thread.ofPlatform()
                         .daemon()
                         .start(() -> {
-                            try (HadronClient client =
-                                    HadronClient.builder(url).onNotice(said::add).connect()) {
+                            try (HadronClient client = builder.onNotice(said::add).connect()) {
                                 new Connector(config, client, namespace, said::add).run();
                             } catch (OutboxException e) {
                                 said.add("Ended: " + e.getMessage() + "; " + e.advice());
