@@ -14,6 +14,7 @@ final class Channels {
     static final int MAX = 20_000;
 
     private final Map<Long, Open> byId = new ConcurrentHashMap<>();
+    private volatile boolean closed;
 
     private record Open(ClientChannel<?, ?> channel, Source source) {}
 
@@ -80,7 +81,12 @@ final class Channels {
         });
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     void closeAll() {
+        closed = true;
         byId.values().forEach(open -> open.source.close(true, () -> {}));
         byId.clear();
     }

@@ -1,11 +1,13 @@
 package io.hadron.server.api;
 
 import io.hadron.control.session.Caller;
+import io.hadron.control.session.Failures;
 import io.hadron.control.session.Identity;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Outcome;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
@@ -20,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Checkpoint {
     private final Api api;
+    private final Channels channels;
     private volatile Guard strict;
     private volatile Guard open;
 
     Checkpoint(Api api, Caller caller, Channels channels) {
         this.api = api;
+        this.channels = channels;
         this.open = new Guard(caller, Policy.OPEN, api.handlers.metadata, channels::needsOf);
         this.strict = api.onlyReports ? open.forReports() : open;
     }
@@ -64,6 +68,12 @@ final class Checkpoint {
         }
         Guard guard = strict();
         Failure refusal = guard.refusal(needs);
+        if (refusal != null && !api.onlyReports && channels.isClosed()) {
+            // The token has ended. The client may have a new one for its next connection.
+            return Failures.builder(ErrorCode.CONNECTION_LOST, "the connection is closed")
+                    .setOutcome(Outcome.DEFINITE)
+                    .build();
+        }
         if (refusal != null) {
             record(
                     operation,

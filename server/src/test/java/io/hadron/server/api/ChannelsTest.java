@@ -2,8 +2,10 @@ package io.hadron.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Outcome;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.session.RecordingFeed;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,18 @@ class ChannelsTest {
         channels.checkAgain(new Checkpoint(api, successor.caller(), channels));
 
         assertThat(successor.ended).isDone();
+    }
+
+    @Test
+    void aRequestOnARevokedConnectionMayBeSentAgain() {
+        Api api = Shop.api();
+        api.enforce((_, _, _) -> false);
+        ApiConnection connection = api.connect(RecordingFeed.CALLER);
+        connection.close();
+
+        assertThat(connection.checkpoint.refusal("TEST", null, Needs.EVERY_CALLER))
+                .extracting(Failure::getCode, Failure::getOutcome)
+                .containsExactly(ErrorCode.CONNECTION_LOST.number(), Outcome.DEFINITE);
     }
 
     private ClientChannel<?, ?> open(RecordingFeed<?, ?> feed) throws RequestFailure {
