@@ -42,6 +42,7 @@ public final class Connector {
     private volatile boolean stopping;
     private volatile boolean publishing;
     private boolean hasWorked;
+    private int passedChecks;
     private @Nullable Columns firstColumns;
     private @Nullable Columns lastColumns;
     private @Nullable Long refusedSinceNanos;
@@ -140,6 +141,7 @@ public final class Connector {
         boolean shared = session.isShared();
         session.tune(shared);
         table.checkPrivileges();
+        passedChecks++;
         table.notes().forEach(notices::once);
         if (shared) {
             notices.once(
@@ -253,7 +255,10 @@ public final class Connector {
     private void refused(OutboxException problem) throws InterruptedException {
         long now = System.nanoTime();
         long since = Objects.requireNonNullElse(refusedSinceNanos, now);
-        if (!hasWorked || problem.isFinal() || now - since > GRACE.toNanos()) {
+        // A migration can also fall between the first checks and the first read. If the checks
+        // pass again and the work fails again, the settings are wrong.
+        boolean mayBeNew = hasWorked || passedChecks == 1;
+        if (!mayBeNew || problem.isFinal() || now - since > GRACE.toNanos()) {
             throw problem;
         }
         refusedSinceNanos = since;

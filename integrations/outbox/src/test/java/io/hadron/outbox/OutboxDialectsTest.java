@@ -1,6 +1,7 @@
 package io.hadron.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.hadron.client.Message;
 import java.nio.file.Files;
@@ -158,6 +159,19 @@ class OutboxDialectsTest extends OutboxFixture {
         connect("columns: {key: customer}");
         awaitRows("true", 0);
         assertThat(records()).extracting(Message::keyText).containsExactly("a", "b");
+    }
+
+    @Test
+    void aMigrationBetweenTheChecksAndTheFirstReadStopsNothing() throws Exception {
+        usualTable();
+        sql("INSERT INTO outbox (data) VALUES ('first')");
+        connector = new RunningConnector(client(), namespace, file(usual()), message -> {
+            if (message.contains("stream=stream")) {
+                assertDoesNotThrow(() -> sql("ALTER TABLE outbox DROP COLUMN stream"));
+            }
+        });
+        awaitValues("first");
+        assertThat(connector.messages()).contains("stream=stream", "again");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** A connector on a thread of the test's process. */
 final class RunningConnector implements AutoCloseable {
@@ -23,6 +24,11 @@ final class RunningConnector implements AutoCloseable {
     private final Thread thread;
 
     RunningConnector(ClientBuilder builder, String namespace, String file) throws IOException {
+        this(builder, namespace, file, _ -> {});
+    }
+
+    /** The listener gets each message on the connector's thread, which waits for it. */
+    RunningConnector(ClientBuilder builder, String namespace, String file, Consumer<String> listener) throws IOException {
         OutboxConfig config =
                 OutboxConfig.parse(new SourceFile(file, Files.readString(Path.of(file))), Map.of());
         thread =
@@ -30,7 +36,7 @@ final class RunningConnector implements AutoCloseable {
                         .daemon()
                         .start(() -> {
                             try (HadronClient client = builder.onNotice(said::add).connect()) {
-                                new Connector(config, client, namespace, said::add).run();
+                                new Connector(config, client, namespace, listener.andThen(said::add)).run();
                             } catch (OutboxException e) {
                                 said.add("Ended: " + e.getMessage() + "; " + e.advice());
                             }
