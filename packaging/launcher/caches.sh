@@ -32,7 +32,7 @@ train() {
     class_path "$LIB"
     MALLOC_ARENA_MAX=2; export MALLOC_ARENA_MAX
     case $1 in cli) train_commands ;; server) train_server ;; esac && mv "$MAKING/$1" "$made" && rm -rf "$turn"
-    rm -rf "$MAKING/data"
+    rm -rf "$MAKING/data" "$MAKING/certs"
 }
 
 # Waits $1 seconds, so that the user's command has the machine. Succeeds if $2 MiB of memory and disk are spare then.
@@ -48,9 +48,10 @@ await_room() {
 
 train_commands() {
     await_room 10 1024 && mkdir "$MAKING/data" || return 1
+    train_cli certs create "$MAKING/certs" --node 127.0.0.1 || return 1
     nice "$JAVA_HOME/bin/java" "@$PARTS/jvm/common.args" "@$PARTS/jvm/tool.args" \
         -Xmx1g "-XX:AOTCacheOutput=$MAKING/cli" -Dhadron.terminals= \
-        -cp "$CP" io.hadron.cli.training.CommandTraining "$MAKING/data/node" &&
+        -cp "$CP" io.hadron.cli.training.CommandTraining "$MAKING/data/node" "$MAKING/certs" &&
         train_cli --help > "$MAKING/help" && mv "$MAKING/help" "$CACHES/help.txt"
 }
 

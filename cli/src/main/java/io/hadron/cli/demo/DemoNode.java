@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +29,17 @@ public final class DemoNode implements AutoCloseable {
 
     private final Path data;
     private final int nodes;
+    private final Map<String, String> settings;
     private String clusterUrl = "";
     private int port;
     private int httpPort;
     private @Nullable NodeProcess process;
     private final Thread cleaner = new Thread(this::vanish, "demo-node-end");
 
-    private DemoNode(Path data, int nodes) {
+    private DemoNode(Path data, int nodes, Map<String, String> settings) {
         this.data = data;
         this.nodes = nodes;
+        this.settings = settings;
     }
 
     /** Starts a node on free ports. Returns when it is ready. */
@@ -46,7 +49,13 @@ public final class DemoNode implements AutoCloseable {
 
     /** Starts a node or a cluster on free ports. Returns when all nodes are ready. */
     public static DemoNode start(Path data, int nodes) throws IOException, InterruptedException {
-        DemoNode node = new DemoNode(data, nodes);
+        return start(data, nodes, Map.of());
+    }
+
+    /** Starts a node or a cluster with further environment variables. */
+    public static DemoNode start(Path data, int nodes, Map<String, String> settings)
+            throws IOException, InterruptedException {
+        DemoNode node = new DemoNode(data, nodes, settings);
         // However this process ends, the nodes must end too.
         Runtime.getRuntime().addShutdownHook(node.cleaner);
         node.launch();
@@ -93,6 +102,7 @@ public final class DemoNode implements AutoCloseable {
                         .clearSettings("HADRON_JAVA_HOME", "HADRON_NO_AOT", "HADRON_NO_BUILD")
                         .set("HADRON_JVM_OPTS", String.join(" ", SHORT_LIVED))
                         .errors(ProcessBuilder.Redirect.appendTo(log().toFile()));
+        settings.forEach(command::set);
         if (nodes > 1) {
             command.arguments("--nodes", Integer.toString(nodes));
         }

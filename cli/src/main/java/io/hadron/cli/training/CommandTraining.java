@@ -8,6 +8,7 @@ import io.hadron.cli.session.WarningLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the daily commands against a temporary node, so that the start cache has their classes. */
 public final class CommandTraining {
@@ -40,18 +41,32 @@ public final class CommandTraining {
 
     private CommandTraining() {}
 
-    /** Takes the node's directory. Deletes it, and its parent, at the end. */
+    /**
+     * Takes the node's directory, and a folder with certificates for 127.0.0.1. Deletes the node's
+     * directory, and its parent, at the end.
+     */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         WarningLog.install(Env.ofProcess());
-        try (DemoNode node = DemoNode.start(Path.of(arguments[0]))) {
+        String certificates = arguments[1];
+        Map<String, String> tls =
+                Map.of(
+                        "HADRON_LISTEN_TLS_CERTIFICATE", certificates + "/node-127.0.0.1.pem",
+                        "HADRON_LISTEN_TLS_KEY", certificates + "/node-127.0.0.1.key");
+        try (DemoNode node = DemoNode.start(Path.of(arguments[0]), 1, tls)) {
             for (String command : COMMANDS) {
-                CliRun run = CliRun.at(node.url()).input("a,b\n1,2\n").run(command.split(" "));
-                if (run.code() != ExitCode.OK) {
-                    throw new IllegalStateException("hadron " + command + " failed: " + run.err());
-                }
+                run(CliRun.at(node.url()), command);
             }
+            CliRun.Setup secured = CliRun.at("hadron+tls://127.0.0.1:" + node.port());
+            run(secured.variable("HADRON_CA", certificates + "/ca.pem"), "pub train");
             node.stopAndDelete();
         }
         System.exit(ExitCode.OK);
+    }
+
+    private static void run(CliRun.Setup setup, String command) {
+        CliRun run = setup.input("a,b\n1,2\n").run(command.split(" "));
+        if (run.code() != ExitCode.OK) {
+            throw new IllegalStateException("hadron " + command + " failed: " + run.err());
+        }
     }
 }
