@@ -165,11 +165,17 @@ class OutboxDialectsTest extends OutboxFixture {
     void aMigrationBetweenTheChecksAndTheFirstReadStopsNothing() throws Exception {
         usualTable();
         sql("INSERT INTO outbox (data) VALUES ('first')");
-        connector = new RunningConnector(client(), namespace, file(usual()), message -> {
-            if (message.contains("stream=stream")) {
-                assertDoesNotThrow(() -> sql("ALTER TABLE outbox DROP COLUMN stream"));
-            }
-        });
+        connector =
+                new RunningConnector(
+                        client(),
+                        namespace,
+                        file(usual()),
+                        message -> {
+                            if (message.contains("stream=stream")) {
+                                assertDoesNotThrow(
+                                        () -> sql("ALTER TABLE outbox DROP COLUMN stream"));
+                            }
+                        });
         awaitValues("first");
         assertThat(connector.messages()).contains("stream=stream", "again");
     }

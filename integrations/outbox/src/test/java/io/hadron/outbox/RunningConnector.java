@@ -28,7 +28,9 @@ final class RunningConnector implements AutoCloseable {
     }
 
     /** The listener gets each message on the connector's thread, which waits for it. */
-    RunningConnector(ClientBuilder builder, String namespace, String file, Consumer<String> listener) throws IOException {
+    RunningConnector(
+            ClientBuilder builder, String namespace, String file, Consumer<String> listener)
+            throws IOException {
         OutboxConfig config =
                 OutboxConfig.parse(new SourceFile(file, Files.readString(Path.of(file))), Map.of());
         thread =
@@ -36,7 +38,12 @@ final class RunningConnector implements AutoCloseable {
                         .daemon()
                         .start(() -> {
                             try (HadronClient client = builder.onNotice(said::add).connect()) {
-                                new Connector(config, client, namespace, listener.andThen(said::add)).run();
+                                new Connector(
+                                                config,
+                                                client,
+                                                namespace,
+                                                listener.andThen(said::add))
+                                        .run();
                             } catch (OutboxException e) {
                                 said.add("Ended: " + e.getMessage() + "; " + e.advice());
                             }

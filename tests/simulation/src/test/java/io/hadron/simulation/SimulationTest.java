@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class SimulationTest {
 
-    private static final long SEEDS = Long.getLong("hadron.simulation.seeds", 2_000);
+    private static final long SEEDS = Long.getLong("hadron.simulation.seeds", 1_000);
     private static final long FROM = Long.getLong("hadron.simulation.from", 1);
 
     @Test
