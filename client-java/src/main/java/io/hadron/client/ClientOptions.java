@@ -3,6 +3,7 @@ package io.hadron.client;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -146,17 +147,18 @@ public record ClientOptions(
     /** Hides the token. */
     @Override
     public String toString() {
-        return "ClientOptions[addresses=%s, name=%s, token=%s, tls=%s, connectTimeout=%s, requestTimeout=%s, eventLoops=%s, maxFrameBytes=%s, lazy=%s]"
-                .formatted(
-                        addresses,
-                        name,
-                        token == null && tokenSource == null ? "none" : "hidden",
-                        tls != null,
-                        connectTimeout,
-                        requestTimeout,
-                        eventLoops,
-                        maxFrameBytes,
-                        lazy);
+        return String.format(
+                Locale.ROOT,
+                "ClientOptions[addresses=%s, name=%s, token=%s, tls=%s, connectTimeout=%s, requestTimeout=%s, eventLoops=%s, maxFrameBytes=%s, lazy=%s]",
+                addresses,
+                name,
+                token == null && tokenSource == null ? "none" : "hidden",
+                tls != null,
+                connectTimeout,
+                requestTimeout,
+                eventLoops,
+                maxFrameBytes,
+                lazy);
     }
 
     static HadronException invalid(String message) {
