@@ -174,7 +174,12 @@ public final class AuditTrail {
         String result = data.path("result").asText();
         String detail = data.path("detail").asText();
         long count = data.path("count").asLong();
-        String text = data.path("method").asText() + " " + brief(Json.texts(data.path("objects")));
+        String text =
+                data.path("type").asText().equals("gap")
+                        ? "records of node " + data.path("node").asText()
+                        : data.path("method").asText()
+                                + " "
+                                + brief(Json.texts(data.path("objects")));
         ObjectNode row =
                 Json.object()
                         .put("time", data.path("time").asText())

@@ -3,13 +3,12 @@ package io.hadron.server.audit;
 /**
  * One record of the audit trail.
  *
- * @param number counts the records of this process, from 1
+ * @param id unique over restarts; a repetition keeps it
  * @param timeMs of the event; of the last one if several were merged
  * @param subject the first object, or empty
  * @param json the data of the record
  */
-public record AuditLine(
-        long number, long timeMs, AuditEvent.Type type, String subject, String json) {
+public record AuditLine(String id, long timeMs, AuditEvent.Type type, String subject, String json) {
     /** The headers of a record and of its batch. */
     private static final int OVERHEAD_BYTES = 300;
 

@@ -4,10 +4,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,16 +33,21 @@ public final class AuditQueue implements AuditSink {
     private final LongSupplier nanoTime;
     private final Consumer<AuditLine> log;
     private final AuditMerger merger = new AuditMerger(this::add);
-    private final Deque<AuditLine> changes = new ArrayDeque<>();
-    private final Deque<AuditLine> others = new ArrayDeque<>();
+    private final String process = Long.toHexString(ThreadLocalRandom.current().nextLong());
+    private final Deque<Queued> changes = new ArrayDeque<>();
+    private final Deque<Queued> others = new ArrayDeque<>();
+    private final CompletableFuture<Void> expected = new CompletableFuture<>();
+    private List<AuditLine> taken = List.of();
     private Runnable wake = () -> {};
-    private boolean expected;
     private boolean closed;
     private long bytes;
     private long lastNumber;
+    private long lastPlace;
     private long logged;
     private long loggedAtLastGap;
     private long dropped;
+
+    private record Queued(long place, AuditLine line) {}
 
     public AuditQueue() {
         this(
@@ -60,8 +69,38 @@ public final class AuditQueue implements AuditSink {
      * From now on no record is dropped. The action runs for each new record, and must not block.
      */
     public synchronized void expectStream(Runnable onRecord) {
-        expected = true;
         wake = onRecord;
+        expected.complete(null);
+    }
+
+    /** Runs the action once, when an audit trail is asked for. It must not block. */
+    void whenExpected(Runnable action) {
+        var _ = expected.thenRun(action);
+    }
+
+    /** Queues the records that an earlier process has left. */
+    synchronized void restore(List<AuditLine> lines) {
+        expected.complete(null);
+        for (AuditLine line : lines) {
+            enqueue(
+                    line,
+                    line.type() == AuditEvent.Type.CHANGE || line.type() == AuditEvent.Type.GAP);
+        }
+    }
+
+    /** Queues a gap of unknown size. */
+    synchronized void mayHaveLost(String cause) {
+        restore(List.of(gap(0, cause)));
+    }
+
+    /** Returns all records that the stream may lack, oldest first. */
+    synchronized List<AuditLine> unwritten() {
+        List<AuditLine> lines = new ArrayList<>(taken);
+        lines.addAll(gaps());
+        Stream.concat(changes.stream(), others.stream())
+                .sorted(Comparator.comparingLong(Queued::place))
+                .forEach(queued -> lines.add(queued.line()));
+        return lines;
     }
 
     @Override
@@ -76,29 +115,31 @@ public final class AuditQueue implements AuditSink {
     }
 
     /**
-     * Removes the oldest records, about {@code maxBytes}. Begins with a gap if records are missing.
+     * Hands out the next records, about {@code maxBytes}. Begins with a gap if records are missing.
+     * They count as unwritten until {@link #written}.
      */
     public synchronized List<AuditLine> take(int maxBytes) {
         merger.tick(nanoTime.getAsLong());
-        List<AuditLine> taken = new ArrayList<>();
-        if (dropped > 0) {
-            taken.add(gap(dropped, "older records were dropped before the stream existed"));
-            dropped = 0;
-        }
-        if (logged > loggedAtLastGap) {
-            taken.add(gap(logged - loggedAtLastGap, "the records are in the log of the node"));
-            loggedAtLastGap = logged;
-        }
+        List<AuditLine> next = gaps();
+        dropped = 0;
+        loggedAtLastGap = logged;
         long until = bytes - maxBytes;
         while (size() > 0 && bytes > until) {
-            taken.add(removeOldest());
+            next.add(removeOldest());
         }
+        taken = List.copyOf(next);
         return taken;
     }
 
-    /** Logs records that were taken, but cannot be written. */
-    public synchronized void putAside(List<AuditLine> lines) {
-        lines.forEach(this::giveUp);
+    /** Forgets the records that were taken. */
+    public synchronized void written() {
+        taken = List.of();
+    }
+
+    /** Logs the records that were taken, but cannot be written. */
+    public synchronized void putAside() {
+        taken.forEach(this::giveUp);
+        taken = List.of();
     }
 
     /** Queues the repetitions that wait for the end of their minute. */
@@ -107,10 +148,10 @@ public final class AuditQueue implements AuditSink {
     }
 
     /** Logs the records that were taken but not written, the queued ones, and all later ones. */
-    public synchronized void close(List<AuditLine> unwritten) {
+    public synchronized void close() {
         merger.flush();
         closed = true;
-        putAside(unwritten);
+        putAside();
         while (size() > 0) {
             giveUp(removeOldest());
         }
@@ -127,37 +168,52 @@ public final class AuditQueue implements AuditSink {
 
     private int add(AuditEvent event, long timeMs, long count, boolean summary) {
         AuditLine line = line(event, timeMs, count, summary);
-        (event.hasEffect() ? changes : others).add(line);
+        enqueue(line, event.hasEffect());
+        return line.bytes();
+    }
+
+    private void enqueue(AuditLine line, boolean change) {
+        (change ? changes : others).add(new Queued(++lastPlace, line));
         bytes += line.bytes();
-        long room = closed ? 0 : expected ? MAX_BYTES : MAX_UNASKED_BYTES;
+        long room = closed ? 0 : expected.isDone() ? MAX_BYTES : MAX_UNASKED_BYTES;
         while (size() > MAX_RECORDS || bytes > room) {
             giveUp(remove(others.isEmpty() ? changes : others));
         }
         wake.run();
-        return line.bytes();
     }
 
     private AuditLine removeOldest() {
         boolean change =
                 others.isEmpty()
                         || (!changes.isEmpty()
-                                && changes.element().number() < others.element().number());
+                                && changes.element().place() < others.element().place());
         return remove(change ? changes : others);
     }
 
-    private AuditLine remove(Deque<AuditLine> from) {
-        AuditLine line = from.remove();
+    private AuditLine remove(Deque<Queued> from) {
+        AuditLine line = from.remove().line();
         bytes -= line.bytes();
         return line;
     }
 
     private void giveUp(AuditLine line) {
-        if (expected) {
+        if (expected.isDone()) {
             logged++;
             log.accept(line);
         } else {
             dropped++;
         }
+    }
+
+    private List<AuditLine> gaps() {
+        List<AuditLine> gaps = new ArrayList<>();
+        if (dropped > 0) {
+            gaps.add(gap(dropped, "older records were dropped before the stream existed"));
+        }
+        if (logged > loggedAtLastGap) {
+            gaps.add(gap(logged - loggedAtLastGap, "the records are in the log of the node"));
+        }
+        return gaps;
     }
 
     private AuditLine gap(long count, String cause) {
@@ -181,6 +237,7 @@ public final class AuditQueue implements AuditSink {
             json.put("summary", true);
         }
         String subject = event.objects().isEmpty() ? "" : event.objects().getFirst();
-        return new AuditLine(++lastNumber, timeMs, event.type(), subject, json.toString());
+        return new AuditLine(
+                process + "-a" + ++lastNumber, timeMs, event.type(), subject, json.toString());
     }
 }

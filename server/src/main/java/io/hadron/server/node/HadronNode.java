@@ -9,6 +9,7 @@ import io.hadron.server.admin.AdminServer;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
+import io.hadron.server.audit.AuditFile;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.ServerConfig;
@@ -210,6 +211,7 @@ public final class HadronNode implements AutoCloseable {
                         groups.member().sight(ports),
                         groups.topics());
         Api api = new Api(config, node, controller::metadata, partitions, watch, groups.traffic());
+        parts.add(AuditFile.open(config.node().data(), api.audit()));
         parts.add(access).watch(api, metrics);
         return api;
     }

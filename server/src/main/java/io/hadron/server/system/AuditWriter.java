@@ -48,24 +48,17 @@ final class AuditWriter implements WriterLoop.Round {
         return queue.size() + unwritten.size();
     }
 
-    /** Logs the records that are left. The loop must have stopped. */
-    void close() {
-        queue.close(unwritten);
-    }
-
     private void write() throws RequestFailure, InterruptedException {
-        if (!producer.send(unwritten.stream().map(this::record).toList())) {
-            queue.putAside(unwritten);
+        if (producer.send(unwritten.stream().map(this::record).toList())) {
+            queue.written();
+        } else {
+            queue.putAside();
         }
         unwritten = List.of();
     }
 
     private SystemRecord record(AuditLine line) {
-        return source.record(
-                        "audit." + line.type().word(),
-                        "a" + line.number(),
-                        line.timeMs(),
-                        line.json())
+        return source.record("audit." + line.type().word(), line.id(), line.timeMs(), line.json())
                 .about(line.subject());
     }
 }

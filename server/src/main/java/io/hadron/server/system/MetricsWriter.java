@@ -47,7 +47,12 @@ final class MetricsWriter implements WriterLoop.Round {
             long timeMs = System.currentTimeMillis();
             JsonText data = sampler.sample(figures.get(), timeMs, Math.max(1, intervalMs));
             sampledNanos += TimeUnit.MILLISECONDS.toNanos(intervalMs);
-            unwritten = source.record("metrics", "m" + ++samples, timeMs, data.toString());
+            unwritten =
+                    source.record(
+                            "metrics",
+                            source.process() + "-m" + ++samples,
+                            timeMs,
+                            data.toString());
         }
         if (unwritten != null && !producer.send(List.of(unwritten))) {
             LOG.warn("a sample does not fit into _hadron/metrics; raise limits.maxBatch");

@@ -169,27 +169,23 @@ public final class SystemWriters implements AutoCloseable {
                 loops.stream().map(WriterLoop::flush).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Gives the queued audit records a moment to be written, and logs the rest. */
+    /** Gives the queued audit records a moment to be written. */
     @Override
     public void close() throws InterruptedException {
         synchronized (this) {
             closed = true;
         }
-        try {
-            queue.flushMerged();
-            if (waiting() > 0 && !audit.isFailing()) {
-                var _ =
-                        audit.flush()
-                                .copy()
-                                .completeOnTimeout(false, LAST_WRITE_MS, TimeUnit.MILLISECONDS)
-                                .join();
-            }
-            loops.forEach(WriterLoop::stop);
-            for (WriterLoop loop : loops) {
-                loop.join();
-            }
-        } finally {
-            auditWriter.close();
+        queue.flushMerged();
+        if (waiting() > 0 && !audit.isFailing()) {
+            var _ =
+                    audit.flush()
+                            .copy()
+                            .completeOnTimeout(false, LAST_WRITE_MS, TimeUnit.MILLISECONDS)
+                            .join();
+        }
+        loops.forEach(WriterLoop::stop);
+        for (WriterLoop loop : loops) {
+            loop.join();
         }
     }
 }

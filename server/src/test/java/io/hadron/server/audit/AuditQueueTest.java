@@ -125,7 +125,7 @@ class AuditQueueTest {
         List<AuditLine> lines = take();
         assertThat(count(lines.getFirst())).isGreaterThan(2_000).isEqualTo(5_001L - lines.size());
         assertThat(lines.getLast().subject()).isEqualTo("s4999");
-        queue.close(lines);
+        queue.close();
         assertThat(log).isEmpty();
     }
 
@@ -133,10 +133,10 @@ class AuditQueueTest {
     void aStopLogsAllThatIsNotWritten() {
         queue.expectStream(() -> {});
         refuse("ci", 1, "taken");
-        List<AuditLine> taken = take();
+        take();
         refuse("ci", 2, "taken");
         change("queued", "");
-        queue.close(taken);
+        queue.close();
         change("late", "");
         assertThat(log).map(AuditLine::subject).containsExactly("taken", "queued", "taken", "late");
     }

@@ -92,7 +92,7 @@ class WritersTest {
         change("sent");
         fail(audit, ErrorCode.UNAVAILABLE);
         change("queued");
-        audit.close();
+        queue.close();
         assertThat(log).map(AuditLine::subject).containsExactly("huge", "sent", "queued");
     }
 
