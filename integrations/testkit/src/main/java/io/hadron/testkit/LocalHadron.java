@@ -220,6 +220,7 @@ public final class LocalHadron implements HadronClient {
     public synchronized void settle() {
         // The answer proves that the broker has got all earlier requests of the client.
         var _ = client.admin().get("Namespace", "", "default");
+        node.awaitSystemStreams();
         awaitClients();
     }
 

@@ -45,6 +45,7 @@ import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.peer.PeerGate;
 import io.hadron.server.peer.PeerVersions;
 import io.hadron.server.request.Dispatcher;
+import io.hadron.server.system.SystemWriters;
 import io.hadron.server.topic.TopicPeers;
 import io.hadron.server.topic.TopicRouter;
 import io.hadron.storage.OpenRequest;
@@ -89,6 +90,12 @@ final class LocalNode implements AutoCloseable {
     private final MemoryStore store = openStore();
     private final VirtualShard shard = new VirtualShard(store, MEMORY_BYTES);
     private final LocalController controller = new LocalController(shard::now);
+    private final PeerGate peers = new PeerGate();
+    private final BatchCourier courier = new BatchCourier(peers, 1, shard::nanoTime);
+    private final GroupDefinitions definitions =
+            new GroupDefinitions(SELF, controller::current, partitions, courier);
+    private final LocalFigures figures = new LocalFigures(controller::current);
+    private final SystemWriters writers;
     private final ReplicaDirector director;
     private final Api api;
     private final NetworkServer network;
@@ -152,6 +159,13 @@ final class LocalNode implements AutoCloseable {
                 started instanceof MetadataOutcome.NodeAccepted,
                 "the local node was not accepted: %s",
                 started);
+        writers =
+                SystemWriters.begin(
+                        new SystemWriters.Host(
+                                SELF, controller::current, partitions, definitions::publish, peers),
+                        api,
+                        figures::sample,
+                        shard::nanoTime);
         adminToken = mode == SecurityMode.OPEN ? null : AccessTokens.draw();
         if (adminToken != null) {
             TokenHash hash = TokenHash.of(AccessTokens.hash(adminToken));
@@ -183,8 +197,6 @@ final class LocalNode implements AutoCloseable {
     }
 
     private ReplicaDirector director() {
-        PeerGate peers = new PeerGate();
-        BatchCourier courier = new BatchCourier(peers, 1, shard::nanoTime);
         LogHost host =
                 LogHost.of(
                         SELF,
@@ -205,13 +217,13 @@ final class LocalNode implements AutoCloseable {
                 new NodeGroups.Clients(
                         Partitions.limits(config.limits().batchBytes(Integer.MAX_VALUE)),
                         buffers,
-                        TrafficObserver.NONE,
+                        figures,
                         StreamClock.of(shard::now),
                         MEMORY_BYTES,
                         new TransactionRoutes(
                                 SELF, controller::current, partitions, courier, peers)),
                 partitions,
-                new GroupDefinitions(SELF, controller::current, partitions, courier),
+                definitions,
                 List.of(shard));
     }
 
@@ -256,6 +268,11 @@ final class LocalNode implements AutoCloseable {
         return api;
     }
 
+    /** Waits until the system streams, if they exist, have all due records. */
+    void awaitSystemStreams() {
+        var _ = writers.caughtUp().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+
     VirtualShard shard() {
         return shard;
     }
@@ -281,6 +298,11 @@ final class LocalNode implements AutoCloseable {
 
     @Override
     public void close() {
+        try {
+            writers.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         timer.close();
         api.admissions().signedTokens().close();
         takeClockBack.run();

@@ -14,11 +14,13 @@ import io.hadron.server.api.Api;
 import io.hadron.server.api.SystemStreamUse;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.metrics.BrokerMetrics;
+import io.hadron.server.metrics.NodeFigures;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -56,7 +58,8 @@ public final class SystemWriters implements AutoCloseable {
     private boolean closed;
     private long startedNanos;
 
-    private SystemWriters(Host host, Api api, BrokerMetrics metrics) {
+    private SystemWriters(
+            Host host, Api api, Supplier<NodeFigures> figures, LongSupplier nanoTime) {
         MetadataView view = host.metadata().get();
         RecordSource source =
                 RecordSource.of(Objects.requireNonNull(view.clusterId()), host.self());
@@ -71,22 +74,27 @@ public final class SystemWriters implements AutoCloseable {
                         SystemStreams.EVENTS,
                         new EventWriter(host.metadata(), host.partitions(), source));
         MetricsWriter samples =
-                new MetricsWriter(
-                        metrics::figures,
-                        producer(SystemStreams.METRICS),
-                        source,
-                        System::nanoTime);
+                new MetricsWriter(figures, producer(SystemStreams.METRICS), source, nanoTime);
         this.loops = List.of(audit, events, loop(SystemStreams.METRICS, samples));
         this.first = new FirstRecords(host.peers(), this::flush);
     }
 
+    /** Begins to watch the metadata. The clock spaces the samples. */
+    public static SystemWriters begin(
+            Host host, Api api, Supplier<NodeFigures> figures, LongSupplier nanoTime) {
+        SystemWriters writers = new SystemWriters(host, api, figures, nanoTime);
+        writers.use.attach(writers::changed, writers::firstRecords);
+        writers.changed();
+        return writers;
+    }
+
     /**
-     * Begins to watch the metadata.
+     * Begins to watch the metadata, and registers the meters.
      *
      * @param secured true = creates the streams without waiting for their first use
      */
     public static SystemWriters begin(Host host, Api api, BrokerMetrics metrics, boolean secured) {
-        SystemWriters writers = new SystemWriters(host, api, metrics);
+        SystemWriters writers = begin(host, api, metrics::figures, System::nanoTime);
         metrics.gauge(
                 "hadron.audit.queued",
                 "Audit records that wait for _hadron/audit",
@@ -99,11 +107,9 @@ public final class SystemWriters implements AutoCloseable {
                 "hadron.system.streams.failing",
                 "System streams that this node cannot write",
                 () -> writers.loops.stream().filter(WriterLoop::isFailing).count());
-        writers.use.attach(writers::changed, writers::firstRecords);
         if (secured) {
             writers.start();
         }
-        writers.changed();
         return writers;
     }
 
@@ -161,6 +167,11 @@ public final class SystemWriters implements AutoCloseable {
                         .map(node -> node.id())
                         .filter(id -> !id.equals(host.self()))
                         .toList());
+    }
+
+    /** Completes when all due records are written; at once if the writers do not run. */
+    public synchronized CompletableFuture<?> caughtUp() {
+        return started && !closed ? flush() : CompletableFuture.completedFuture(true);
     }
 
     private CompletableFuture<?> flush() {
