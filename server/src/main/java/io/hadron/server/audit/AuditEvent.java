@@ -2,11 +2,13 @@ package io.hadron.server.audit;
 
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Identity;
+import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +34,9 @@ public record AuditEvent(
     public static final String UNKNOWN = "UNKNOWN";
 
     public static final int MAX_OBJECTS = 100;
+    public static final int MAX_DETAIL = 4_000;
     private static final int MAX_NAME = 400;
-    private static final int MAX_DETAIL = 4_000;
+    private static final Pattern SECRET = Pattern.compile(AccessTokens.PREFIX + "\\p{XDigit}{64}");
     private static final Caller THIS_NODE = new Caller(0, "", "", Identity.NODE);
 
     public enum Type {
@@ -52,13 +55,16 @@ public record AuditEvent(
     }
 
     public AuditEvent {
-        Stream<String> names = objects.stream().map(name -> cut(name, MAX_NAME));
+        // A secret in place of a name makes a request fail. A name that worked must not be hidden.
+        boolean failed = !result.equals(OK);
+        Stream<String> names =
+                objects.stream().map(name -> cut(failed ? hide(name) : name, MAX_NAME));
         if (objects.size() > MAX_OBJECTS) {
             String rest = "and " + (objects.size() - MAX_OBJECTS + 1) + " more";
             names = Stream.concat(names.limit(MAX_OBJECTS - 1), Stream.of(rest));
         }
         objects = names.toList();
-        detail = cut(detail, MAX_DETAIL);
+        detail = cut(failed ? hide(detail) : detail, MAX_DETAIL);
     }
 
     public static AuditEvent login(Caller caller, String method) {
@@ -123,6 +129,10 @@ public record AuditEvent(
     private static String code(Failure failure) {
         ErrorCode code = ErrorCode.of(failure.getCode());
         return code == null ? Integer.toString(failure.getCode()) : code.name();
+    }
+
+    private static String hide(String text) {
+        return SECRET.matcher(text).replaceAll("(secret)");
     }
 
     private static String cut(String text, int most) {

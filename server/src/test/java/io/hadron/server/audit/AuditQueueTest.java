@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Identity;
+import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import java.time.Instant;
@@ -146,5 +147,14 @@ class AuditQueueTest {
         refuse("ci", 1, "a\",\"caller\":\"x\n\\" + (char) 0xd800);
         assertThat(take().getFirst().json())
                 .contains("[\"a\\\",\\\"caller\\\":\\\"x\\u000a\\\\?\"]");
+    }
+
+    @Test
+    void aSecretInPlaceOfANameIsLeftOut() {
+        String secret = AccessTokens.draw();
+        queue.record(
+                AuditEvent.refusal(caller("ci", 1), "GET", List.of("Role/" + secret), FORBIDDEN)
+                        .withDetail("no right on " + secret));
+        assertThat(take().toString()).contains("Role/(secret)").doesNotContain(secret);
     }
 }
