@@ -5,6 +5,8 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.proto.wire.Change;
 import io.hadron.proto.wire.ChangeResponse;
 import io.hadron.proto.wire.Failure;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the requests of all protocols into audit events. Any thread; never blocks. */
 final class DoorAudit {
-    /** A change set with more objects is recorded without their fields. */
+    /** A change set with more objects is recorded without the fields of most. */
     private static final int MAX_DETAILED = 200;
 
     private final AuditSink sink;
@@ -126,25 +128,38 @@ final class DoorAudit {
                             asked.objects(),
                             AuditEvent.UNCHANGED,
                             ""));
-        } else if (changes.size() <= MAX_DETAILED) {
-            for (Change change : changes) {
-                changed(
-                        caller,
-                        method,
-                        new AuditSubject(List.of(name(change)), fields(change)),
-                        null);
-            }
         } else {
             Map<String, List<String>> byAction = new TreeMap<>();
             for (Change change : changes) {
-                byAction.computeIfAbsent(change.getAction(), _ -> new ArrayList<>())
-                        .add(name(change));
+                if (changes.size() <= MAX_DETAILED || concernsSecurity(change)) {
+                    detailed(caller, method, change);
+                } else {
+                    byAction.computeIfAbsent(change.getAction(), _ -> new ArrayList<>())
+                            .add(name(change));
+                }
             }
             byAction.forEach((action, names) ->
                     names.stream()
                             .gather(Gatherers.windowFixed(AuditEvent.MAX_OBJECTS))
                             .forEach(part ->
                                     changed(caller, method, new AuditSubject(part, action), null)));
+        }
+    }
+
+    private static boolean concernsSecurity(Change change) {
+        return Kind.of(change.getObject().getKind()).filter(Kind::isAccess).isPresent()
+                || change.getObject().getNamespace().equals(NamespaceName.SYSTEM.value());
+    }
+
+    /**
+     * A long list must not push a grant out of the trail, so its text continues in further records.
+     */
+    private void detailed(Caller caller, String method, Change change) {
+        String text = fields(change);
+        int step = concernsSecurity(change) ? AuditEvent.MAX_DETAIL : text.length();
+        for (int from = 0; from < text.length(); from += step) {
+            String part = text.substring(from, Math.min(text.length(), from + step));
+            changed(caller, method, new AuditSubject(List.of(name(change)), part), null);
         }
     }
 
@@ -180,7 +195,7 @@ final class DoorAudit {
         for (var field : change.getFieldsList()) {
             text.append("; ").append(field.getField()).append(": ");
             text.append(field.getFrom().isEmpty() ? "" : field.getFrom() + " -> ")
-                    .append(field.getTo());
+                    .append(field.getTo().isEmpty() ? "(removed)" : field.getTo());
         }
         return text.toString();
     }
