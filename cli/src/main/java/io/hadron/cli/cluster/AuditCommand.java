@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
             "List changes, refusals, and actions that may have lost data: forced recoveries, removed"
                     + " nodes that still held data, and power failures before all data was synced.",
             "The newest entries come last. Times are UTC. An open cluster keeps changes only after"
-                    + " the first use of --from."
+                    + " the first use of --from or --all."
         })
 final class AuditCommand extends CliCommand {
     static final Table TABLE =

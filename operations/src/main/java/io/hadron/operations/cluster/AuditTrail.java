@@ -57,17 +57,25 @@ public final class AuditTrail {
         this.all = all;
     }
 
-    /** Returns the newest entries, the oldest of them first. Does not create the stream. */
+    /**
+     * Returns the newest entries, the oldest of them first. Creates the stream only for {@code
+     * all}.
+     */
     public Report<List<ObjectNode>> newest() {
         List<ObjectNode> losses = losses(Instant.MIN);
         try {
-            if (call.admin().get("Stream", "_hadron", "").stream()
-                    .anyMatch(stream -> stream.ref().name().equals("audit"))) {
-                requireLeader();
-                List<Message> records = new Peek(call, STREAM, null).newest(all ? limit + 1 : MOST);
-                records.forEach(this::add);
-                cut |= records.size() >= MOST;
+            if (!all
+                    && call.admin().get("Stream", "_hadron", "").stream()
+                            .noneMatch(stream -> stream.ref().name().equals("audit"))) {
+                return report(losses)
+                        .withNoteIf(
+                                true,
+                                "This cluster has no audit trail of changes yet. Start it with: hadron cluster audit --all");
             }
+            requireLeader();
+            List<Message> records = new Peek(call, STREAM, null).newest(all ? limit + 1 : MOST);
+            records.forEach(this::add);
+            cut |= records.size() >= MOST;
             return report(losses);
         } catch (HadronException | OperationFailure e) {
             return report(losses)

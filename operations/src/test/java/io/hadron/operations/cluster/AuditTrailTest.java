@@ -36,6 +36,19 @@ class AuditTrailTest {
         }
     }
 
+    @Test
+    void anOpenClusterSaysHowToStartTheTrail() {
+        try (LocalCall local = LocalCall.start()) {
+            local.admin().createStream("orders");
+            assertThat(new AuditTrail(local, 5, false).newest().notes())
+                    .singleElement()
+                    .asString()
+                    .endsWith("--all");
+            assertThat(new AuditTrail(local, 5, true).newest().json().toString())
+                    .contains("Stream/default/orders");
+        }
+    }
+
     private static Admin afterDisaster(Admin real) {
         var trouble =
                 new ClusterStatus.Trouble(
