@@ -83,7 +83,8 @@ final class Handlers {
                         watch,
                         new PartitionAnswers(
                                 () -> metadata.get().without(node.cluster().missing()), partitions),
-                        groups);
+                        groups,
+                        config.security().mode());
         this.changes = new ChangeAnswers(schema, commands, fresh, new CheckedChanges());
         this.producerIds = new ProducerIds(commands);
         this.auth = new AuthParts(config, node, metadata);

@@ -20,6 +20,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.ddl.DdlRenderer;
 import io.hadron.ddl.DdlResult;
 import io.hadron.proto.ErrorCode;
@@ -45,18 +46,21 @@ final class SchemaAnswers {
     private final ServingWatch serving;
     private final PartitionAnswers partitions;
     private final GroupAnswers groups;
+    private final SecurityMode mode;
 
     SchemaAnswers(
             Supplier<MetadataView> metadata,
             RecordSizes sizes,
             ServingWatch serving,
             PartitionAnswers partitions,
-            GroupAnswers groups) {
+            GroupAnswers groups,
+            SecurityMode mode) {
         this.metadata = metadata;
         this.sizes = sizes;
         this.serving = serving;
         this.partitions = partitions;
         this.groups = groups;
+        this.mode = mode;
     }
 
     /** Plans the changes of the documents, and reports all their problems. */
@@ -78,9 +82,11 @@ final class SchemaAnswers {
         problems.sort(
                 Problem.inOrderOf(
                         request.getFilesList().stream().map(file -> file.getName()).toList()));
-        return SchemaWire.plan(plan, consequences)
-                .addAllProblems(SchemaWire.problems(problems))
-                .build();
+        return IdleQuotas.warn(
+                mode,
+                SchemaWire.plan(plan, consequences)
+                        .addAllProblems(SchemaWire.problems(problems))
+                        .build());
     }
 
     /** The problems that the cluster controller does not look for. */
@@ -139,7 +145,7 @@ final class SchemaAnswers {
                                 .map(AppliedChange::ref)
                                 .toList(),
                         applied.version());
-                yield SchemaWire.applied(plan, consequences, applied);
+                yield IdleQuotas.warn(mode, SchemaWire.applied(plan, consequences, applied));
             }
             case MetadataOutcome.Rejected rejected ->
                     throw SchemaWire.rejected(placed(rejected.problems(), plan));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.hadron.client.Event;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
@@ -195,8 +196,14 @@ class QuotaWireTest {
     void weakerModesRefuseNoConnection(String mode, long rate, @TempDir Path folder)
             throws Exception {
         try (SecuredNode weak = SecuredNode.start(folder, Map.of("HADRON_SECURITY_MODE", mode))) {
-            weak.apply(
-                    "{kind: Role, metadata: {name: one}, spec: {cluster: view, quota: {publish: 1KiB, connections: 1}}}");
+            var role =
+                    ChangeSet.of(
+                            "role.yaml",
+                            "{kind: Role, metadata: {name: one}, spec: {cluster: view, quota: {publish: 1KiB, connections: 1}}}");
+            var admin = weak.admin().admin();
+            assertThat(List.of(admin.plan(role), admin.apply(role)))
+                    .allMatch(answer ->
+                            answer.toString().contains("quota has no effect") == (rate == 0));
             String token = weak.token("one", "one");
             try (WireClient first = greet(weak, token);
                     WireClient second = greet(weak, token)) {
