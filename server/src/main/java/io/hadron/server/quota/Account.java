@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The use that one caller makes of this node, over all its connections. Thread-safe. */
 final class Account implements Ticker.Waiter {
@@ -15,6 +16,8 @@ final class Account implements Ticker.Waiter {
     private static final int TURNS_PER_SECOND = 20;
 
     private static final int TICKS_PER_SWEEP = 100;
+
+    private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     final String caller;
     final Bucket publish;
@@ -28,6 +31,7 @@ final class Account implements Ticker.Waiter {
     private int connections;
     private long abandonedMark;
     private int ticks;
+    private final Map<String, Long> loggedNanos = new HashMap<>();
 
     Account(String caller, Quotas quotas) {
         this.caller = caller;
@@ -66,6 +70,13 @@ final class Account implements Ticker.Waiter {
 
     synchronized boolean hasAbandonedDebt() {
         return !publish.isPaid(abandonedMark);
+    }
+
+    /** Returns true at most once in ten minutes for each subject. */
+    synchronized boolean mayLog(String subject) {
+        long now = quotas.nanos.getAsLong();
+        loggedNanos.values().removeIf(then -> now - then >= LOG_NANOS);
+        return loggedNanos.putIfAbsent(subject, now) == null;
     }
 
     long turnBytes() {

@@ -114,6 +114,12 @@ public final class ConnectionQuota {
         if (seat == null || !publishes.mustPause()) {
             return false;
         }
+        Account account = publishing();
+        if (account != null && account.mayLog("pause")) {
+            quotas.log.accept(
+                    account.caller
+                            + " sends far ahead of its publish quota, so its connection waits. A client from before quotas can time out: upgrade it, or lower its bufferBytes");
+        }
         paused.add(resume);
         publishWaits();
         return true;
@@ -197,12 +203,18 @@ public final class ConnectionQuota {
         return news;
     }
 
-    private static String cause(Account account, String verb, Bucket bucket) {
-        return account.caller
-                + " is slowed down to its "
-                + verb
-                + " quota of "
-                + new DataSize(bucket.rate())
-                + " a second on each node";
+    /** Also logs the cause, since the metrics name no caller. */
+    private String cause(Account account, String verb, Bucket bucket) {
+        String cause =
+                account.caller
+                        + " is slowed down to its "
+                        + verb
+                        + " quota of "
+                        + new DataSize(bucket.rate())
+                        + " a second on each node";
+        if (account.mayLog(verb)) {
+            quotas.log.accept(cause);
+        }
+        return cause;
     }
 }

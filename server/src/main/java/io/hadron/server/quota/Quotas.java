@@ -7,8 +7,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** The accounts of the callers that have a quota on this node. Thread-safe. */
 public final class Quotas {
@@ -16,6 +18,7 @@ public final class Quotas {
 
     final LongSupplier nanos;
     final Ticker ticker;
+    final Consumer<String> log;
     final LongAdder publishDelays = new LongAdder();
     final LongAdder consumeDelays = new LongAdder();
     final LongAdder excessConnections = new LongAdder();
@@ -27,10 +30,11 @@ public final class Quotas {
     record Seat(Account account, Quota quota, int number) {}
 
     public Quotas() {
-        this(System::nanoTime, timer());
+        this(System::nanoTime, timer(), LoggerFactory.getLogger(Quotas.class)::info);
     }
 
-    Quotas(LongSupplier nanos, Executor soon) {
+    Quotas(LongSupplier nanos, Executor soon, Consumer<String> log) {
+        this.log = log;
         this.nanos = nanos;
         this.ticker = new Ticker(soon);
     }

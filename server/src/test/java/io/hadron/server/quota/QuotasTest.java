@@ -20,7 +20,8 @@ class QuotasTest {
     private long nowMs;
     private final List<Runnable> timer = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
-    private final Quotas quotas = new Quotas(() -> nowMs * 1_000_000, timer::add);
+    private final List<String> log = new ArrayList<>();
+    private final Quotas quotas = new Quotas(() -> nowMs * 1_000_000, timer::add, log::add);
 
     private void pass(long ms) {
         for (long end = nowMs + ms; nowMs < end; ) {
@@ -86,6 +87,10 @@ class QuotasTest {
         assertThat(connect().mustPause(note("spared"))).isFalse();
         pass(60_000);
         assertThat(events).containsExactly("large@5000", "read@55000");
+        assertThat(log)
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("token:ci", "can time out"),
+                        line -> assertThat(line).contains("token:ci is slowed down"));
     }
 
     @Test
