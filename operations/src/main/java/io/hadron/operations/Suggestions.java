@@ -3,6 +3,7 @@ package io.hadron.operations;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Spelling;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +42,13 @@ public final class Suggestions {
             if (subject.namespace().isEmpty()) {
                 List<ObjectInfo> ofKind = call.admin().get(subject.kind(), "", "");
                 return Spelling.didYouMean(subject.name(), names(ofKind, subject.kind(), ""));
+            }
+            if (subject.namespace().equals(NamespaceName.SYSTEM.value())) {
+                // Plain lists hide this namespace, and its streams may not exist yet.
+                List<String> streams = List.of("events", "audit", "metrics");
+                return subject.kind().equals("Stream") && !streams.contains(subject.name())
+                        ? "The system streams are events, audit and metrics."
+                        : "";
             }
             List<ObjectInfo> all = call.admin().get("", "", "");
             List<String> namespaces = names(all, "Namespace", "");

@@ -2,6 +2,7 @@ package io.hadron.server.api;
 
 import io.hadron.control.node.KnownLeaders;
 import io.hadron.control.node.Partitions;
+import io.hadron.control.session.Failures;
 import io.hadron.control.session.LeaderHints;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
@@ -68,7 +69,11 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
     static void requireWritable(PartitionPlace place) throws RequestFailure {
         if (place.name().namespace().equals(NamespaceName.SYSTEM)) {
             throw new RequestFailure(
-                    ErrorCode.INVALID_NAME, place.name() + " belongs to the broker");
+                    Failures.builder(
+                                    ErrorCode.INVALID_NAME, place.name() + " belongs to the broker")
+                            .setAdvice(
+                                    "Only nodes write there, and only retention deletes. Use a stream of your own.")
+                            .build());
         }
     }
 }

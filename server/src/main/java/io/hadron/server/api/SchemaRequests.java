@@ -1,5 +1,6 @@
 package io.hadron.server.api;
 
+import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
@@ -120,8 +121,12 @@ final class SchemaRequests {
     private static void requireOwn(NamespaceName namespace) throws RequestFailure {
         if (namespace.equals(NamespaceName.SYSTEM)) {
             throw new RequestFailure(
-                    ErrorCode.INVALID_NAME,
-                    "the namespace " + namespace + " belongs to the broker");
+                    Failures.builder(
+                                    ErrorCode.INVALID_NAME,
+                                    "the namespace " + namespace + " belongs to the broker")
+                            .setAdvice(
+                                    "To free space, apply a shorter retention to events, audit or metrics.")
+                            .build());
         }
     }
 

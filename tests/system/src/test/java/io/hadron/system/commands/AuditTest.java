@@ -36,6 +36,11 @@ class AuditTest {
             assertThat(cli.run("peek", "_hadron/events").out()).contains("Stream/default/orders");
             assertThat(cli.run("peek", "_hadron/metrics").out()).contains("recordsIn");
 
+            assertThat(cli.run("peek", "_hadron/event").err())
+                    .contains("events, audit and metrics")
+                    .doesNotContain("no namespace");
+            assertThat(cli.run("pub", "_hadron/audit", "x").err()).contains("Only nodes write");
+
             String guide = Files.readString(Path.of("../../docs/guide/audit.md"));
             String documents = guide.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
             CliRun applied = CliRun.at(node.url()).input(documents).run("apply", "-f", "-");
