@@ -10,6 +10,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.Reader;
+import io.hadron.client.Receipt;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StartAt;
 import io.hadron.client.Topics;
@@ -19,6 +20,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -86,6 +88,7 @@ class SlowedClientsTest {
         slow =
                 HadronClient.builder(node.url())
                         .token(node.token(name, name))
+                        .eventLoops(1)
                         .onNotice(notices::add)
                         .intercept(new MicrometerMetrics(meters))
                         .connect();
@@ -122,20 +125,17 @@ class SlowedClientsTest {
         String guide = Files.readString(Path.of("../docs/guide/quotas.md"));
         node.apply(guide.split("```(yaml)?", -1)[1]);
         connect("publish: 1MiB");
-        List<Long> offsets = new CopyOnWriteArrayList<>();
+        List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
         long start = System.nanoTime();
         try (Publisher publisher =
                 slow.publisher(name, PublisherOptions.defaults().withBatchBytes(64 << 10))) {
             for (int i = 0; i < 96; i++) {
-                var _ =
-                        publisher
-                                .publishAsync(event(16 << 10))
-                                .thenAccept(receipt -> offsets.add(receipt.offset()));
+                receipts.add(publisher.publishAsync(event(16 << 10)));
             }
         }
         assertThat(Duration.ofNanos(System.nanoTime() - start))
                 .isGreaterThan(Duration.ofMillis(500));
-        assertThat(offsets).hasSize(96).isSorted();
+        assertThat(receipts).map(receipt -> receipt.join().offset()).isSorted();
     }
 
     @Test
@@ -143,23 +143,32 @@ class SlowedClientsTest {
         connect("publish: 1KiB");
         fill(1, 10);
         Consumer member = member(slow);
-        Publisher publisher =
-                slow.publisher(
-                        name,
-                        PublisherOptions.defaults().withDeliveryTimeout(Duration.ofSeconds(2)));
+        Publisher publisher = slow.publisher(name);
         var receipts =
                 IntStream.range(0, 8).mapToObj(_ -> publisher.publishAsync(event(LARGE))).toList();
         awaitCause("publish");
 
         next(member).ackAndWait();
         fill(3, LARGE);
-        until(() ->
-                meters.timer("hadron.client.throttled", "quota", "publish")
-                                .totalTime(TimeUnit.SECONDS)
-                        > 2.3);
+        Publisher hasty =
+                slow.publisher(
+                        name,
+                        PublisherOptions.defaults().withDeliveryTimeout(Duration.ofSeconds(1)));
+        // A stall of this machine may fail a record too, so one survivor is the proof.
+        until(() -> {
+            var receipt = hasty.publishAsync(event(10));
+            double since = throttledSeconds();
+            until(() -> receipt.isDone() || throttledSeconds() > since + 1.9);
+            return !receipt.isDone();
+        });
         assertThat(receipts.getLast()).isNotDone();
         quota("publish: 1GiB");
         receipts.forEach(CompletableFuture::join);
+    }
+
+    private double throttledSeconds() {
+        return meters.timer("hadron.client.throttled", "quota", "publish")
+                .totalTime(TimeUnit.SECONDS);
     }
 
     @Test
@@ -275,17 +284,18 @@ class SlowedClientsTest {
         connect("publish: 1KiB");
         Topics topics = node.admin().topics();
         slow.topics().respond(name, _ -> event(LARGE));
-        assertThat(topics.request(name, event(1)).value()).hasSize(LARGE);
+        assertThat(topics.request(name, event(1), PATIENCE).value()).hasSize(LARGE);
         topics.respond(name, _ -> event(1));
         IntStream.range(0, 20)
-                .forEach(_ -> assertThat(topics.request(name, event(1)).value()).hasSize(1));
+                .forEach(_ ->
+                        assertThat(topics.request(name, event(1), PATIENCE).value()).hasSize(1));
     }
 
     @Test
     void repliesCountAsConsumed() {
         connect("consume: 1KiB");
         node.admin().topics().respond(name, _ -> event(LARGE));
-        slow.topics().request(name, event(1));
+        slow.topics().request(name, event(1), PATIENCE);
         var second = slow.topics().requestAsync(name, event(1), PATIENCE);
         awaitCause("consume");
         assertThat(second).isNotDone();

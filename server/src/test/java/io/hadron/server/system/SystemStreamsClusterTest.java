@@ -56,10 +56,10 @@ class SystemStreamsClusterTest {
         RunningNode second = add();
         first.apply("Namespace", "a", "");
         second.apply("Namespace", "b", "");
-        assertThat(first.namespacesIn(AUDIT))
-                .as("the first read")
-                .containsExactlyInAnyOrder("a", "b");
-        assertThat(first.records(METRICS).stream().map(Message::source).distinct()).hasSize(2);
+        soon(() -> assertThat(first.namespacesIn(AUDIT)).containsExactlyInAnyOrder("a", "b"));
+        soon(() ->
+                assertThat(first.records(METRICS).stream().map(Message::source).distinct())
+                        .hasSize(2));
         first.client
                 .admin()
                 .apply(

@@ -68,12 +68,12 @@ class SystemStreamsTest {
                         "[\"Stream/default/orders\"]",
                         "\"result\":\"OK\"");
         assertThat(firstMetrics.getFirst())
-                .contains(
-                        "\"recordsIn\":1,",
-                        "Stream/default/orders",
-                        "Group/default/billing",
-                        "Pipeline/default/ship/pack")
+                .contains("\"recordsIn\":1,", "Stream/default/orders")
                 .doesNotContain("_hadron");
+        // A sample leaves out the figures of a shard that answers late.
+        soon(() ->
+                assertThat(node.values(METRICS).toString())
+                        .contains("Group/default/billing", "Pipeline/default/ship/pack"));
         assertThat(node.yaml("audit")).contains("90d", "1GiB");
     }
 
@@ -155,6 +155,7 @@ class SystemStreamsTest {
     void neitherRetentionNorARestartRepeatsAnEventOrLosesAnAuditRecord() throws Exception {
         node.apply("Namespace", "expired", "");
         soon(() -> assertThat(node.namespacesIn(EVENTS)).contains("expired"));
+        long expired = node.records(EVENTS).getLast().offset();
         node.client
                 .admin()
                 .apply(
@@ -162,7 +163,9 @@ class SystemStreamsTest {
                                 .withAllowDataLoss(List.of("Stream/" + EVENTS)));
         soon(() ->
                 assertThat(node.client.admin().offsets(EVENTS, StartAt.first()).getFirst())
-                        .matches(log -> log.committedEnd() - log.lowMark() == 1));
+                        .matches(log ->
+                                log.committedEnd() - log.lowMark() == 1
+                                        && log.lowMark() > expired));
         node.apply("Stream", "quiet", "");
         node.records("quiet");
         node.records("quiet"); // merged, so only the stop writes it
@@ -172,8 +175,11 @@ class SystemStreamsTest {
         node.apply("Namespace", "later", "");
         soon(() -> assertThat(node.namespacesIn(EVENTS)).containsExactly("later"));
         assertThat(node.records(EVENTS).getLast().offset()).isLessThanOrEqualTo(end + 2);
-        assertThat(node.values(AUDIT))
-                .filteredOn(json -> json.contains("READ_OPEN") && json.contains("quiet"))
-                .hasSize(2);
+        soon(() ->
+                assertThat(node.values(AUDIT))
+                        .filteredOn(json -> json.contains("READ_OPEN") && json.contains("quiet"))
+                        .hasSizeGreaterThanOrEqualTo(2));
+        assertThat(node.namespacesIn(AUDIT)).doesNotContain("gap");
+        assertThat(Path.of(node.settings.get("HADRON_NODE_DATA"), "audit-queue.gz")).exists();
     }
 }

@@ -3,6 +3,7 @@ package io.hadron.server.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.control.courier.CourierPort;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ProduceCall;
@@ -10,6 +11,8 @@ import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.wire.peer.NodeMessage;
+import io.hadron.proto.wire.peer.SystemFlush;
 import io.hadron.server.api.RequestFailure;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditLine;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -127,5 +131,29 @@ class WritersTest {
                         "\"s51\"")
                 .doesNotContain("\"s50\"");
         assertThat(written.get(2)).contains("\"intervalMs\":60000,\"totals\":{\"recordsIn\":3}");
+    }
+
+    @Test
+    void theFirstReadWaitsForTheConnectedNodes() {
+        List<NodeId> asked = new ArrayList<>();
+        CourierPort peers =
+                new CourierPort() {
+                    @Override
+                    public void send(NodeId to, NodeMessage message) {
+                        asked.add(to);
+                    }
+
+                    @Override
+                    public boolean isUp(NodeId peer) {
+                        return peer.value() == 2;
+                    }
+                };
+        FirstRecords first = new FirstRecords(peers, () -> CompletableFuture.completedFuture(true));
+        CompletableFuture<?> all = first.written(List.of(new NodeId(2), new NodeId(3)));
+        assertThat(all.isDone()).isFalse();
+        assertThat(asked).containsExactly(new NodeId(2));
+
+        first.received(new NodeId(2), SystemFlush.newBuilder().setDone(true).build());
+        assertThat(all.isDone()).isTrue();
     }
 }
