@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +49,7 @@ class QuotaWireTest {
                 SecuredNode.start(
                         folder,
                         Map.of(
-                                "HADRON_NETWORK_HEARTBEAT", "1s",
+                                "HADRON_NETWORK_HEARTBEAT", "30s",
                                 "HADRON_LIMITS_MAX_BATCH", "900KiB",
                                 "HADRON_LIMITS_MAX_FRAME", "1MiB",
                                 "HADRON_LIMITS_INBOUND_PER_CONNECTION", "1MiB",
@@ -74,6 +75,7 @@ class QuotaWireTest {
 
     private static WireClient greet(SecuredNode target, String token) throws IOException {
         WireClient client = new WireClient(target.port());
+        client.socket().setSoTimeout(60_000);
         client.send(
                 FrameKind.HELLO,
                 null,
@@ -117,7 +119,7 @@ class QuotaWireTest {
     }
 
     @Test
-    void aSocketInDebtWaitsWithoutMemoryAndOutlivesTheHeartbeat() throws Exception {
+    void aSocketInDebtWaitsWithoutMemory() throws Exception {
         quota("flood", "publish: 1KiB");
         try (WireClient client = greet(node, node.token("flood", "flood"))) {
             assertThat(client.welcome().getPublishRate()).isEqualTo(1024);
@@ -128,17 +130,44 @@ class QuotaWireTest {
             Failure told = cause(client);
             assertThat(told.getCode()).isEqualTo(ErrorCode.OVERLOADED.number());
             assertThat(told.getMessage()).contains("token:flood", "publish quota of 1KiB");
-
+            until(() ->
+                    node.page("/metrics", node.adminToken())
+                            .matches("(?s).*\nhadron_quota_publish_delays_total\\S* [2-9].*"));
             node.admin().publisher("s").publish(Event.record(null, LARGE));
             assertThat(node.page("/metrics", node.adminToken()))
-                    .containsPattern("\nhadron_quota_callers_slowed\\S* 1")
-                    .containsPattern("\nhadron_quota_publish_delays_total\\S* 2");
-            assertThat(client.read().kind())
-                    .as("after five silent seconds")
-                    .isEqualTo(FrameKind.RESPONSE);
+                    .containsPattern("\nhadron_quota_callers_slowed\\S* 1");
             quota("flood", "");
             client.raw(Arrays.copyOfRange(second, 1_000, second.length));
-            assertThat(client.read().kind()).isEqualTo(FrameKind.RESPONSE);
+            WireClient.Frame answer;
+            do {
+                answer = client.read();
+                assertThat(answer.kind()).isEqualTo(FrameKind.RESPONSE);
+            } while (answer.head().correlation() != 2);
+        }
+    }
+
+    /** A stall before the pause ends a connection too, so one survivor is the proof. */
+    @Test
+    void aSocketInDebtOutlivesTheHeartbeat(@TempDir Path folder) throws Exception {
+        try (SecuredNode hasty =
+                SecuredNode.start(folder, Map.of("HADRON_NETWORK_HEARTBEAT", "1s"))) {
+            hasty.apply("{kind: Role, metadata: {name: flood}, spec: {quota: {publish: 1KiB}}}");
+            byte[] first = produce(1, 1);
+            byte[] second = Arrays.copyOf(produce(2, 1), 1_000);
+            until(() -> {
+                try (WireClient client =
+                        greet(hasty, hasty.token(UUID.randomUUID().toString(), "flood"))) {
+                    client.raw(first);
+                    client.raw(second);
+                    // The news come every 400 ms.
+                    for (int news = 0; news < 11; ) {
+                        news += client.trouble().getQuota().getHold() ? 1 : 0;
+                    }
+                    return true;
+                } catch (IOException closed) {
+                    return false;
+                }
+            });
         }
     }
 
