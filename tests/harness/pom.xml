@@ -44,10 +44,9 @@
       <artifactId>testcontainers</artifactId>
     </dependency>
     <dependency>
-      <!-- Started as processes; never called. -->
+      <!-- Started as processes; called only for certificates and keys. -->
       <groupId>io.hadron</groupId>
       <artifactId>hadron-server</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

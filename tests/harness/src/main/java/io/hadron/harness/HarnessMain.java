@@ -21,11 +21,12 @@ public final class HarnessMain {
     private static final String USAGE_TEXT =
             """
             usage: hadron harness --all | --short | --scenario F01[,F06...] | --list
-                     [--rounds N] [--nodes N] [--seed S] [--brief] [--set VARIABLE=VALUE] [--image NAME] [--work DIR] [--out DIR | --no-report]
+                     [--rounds N] [--nodes N] [--seed S] [--brief] [--secure] [--set VARIABLE=VALUE] [--image NAME] [--work DIR] [--out DIR | --no-report]
               --all        all scenarios, with the full number of rounds
               --short      a few scenarios in about three minutes, without result pages
               --list       list all scenarios, and why some cannot run on this machine
               --brief      shorter pauses
+              --secure     nodes require TLS and tokens
               --set        an environment variable of every node; may be repeated
               --image NAME run nodes in containers of this image instead of processes
               --out DIR    directory for the result pages and their table (default: target/harness, and docs/reliability/harness.md)\
@@ -82,7 +83,8 @@ public final class HarnessMain {
                                     request.brief,
                                     request.seed,
                                     request.image,
-                                    request.settings));
+                                    request.settings,
+                                    request.secure));
             if (result.verdict() != Result.Verdict.SKIPPED) {
                 played++;
             }

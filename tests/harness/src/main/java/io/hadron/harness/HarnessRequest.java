@@ -32,6 +32,9 @@ final class HarnessRequest {
     @Option(names = "--brief")
     boolean brief;
 
+    @Option(names = "--secure")
+    boolean secure;
+
     @Option(names = "--list")
     boolean list;
 
@@ -44,6 +47,10 @@ final class HarnessRequest {
         if (request.scenarios.isEmpty() && !request.list && !request.help) {
             throw new IllegalArgumentException(
                     "choose scenarios: --scenario F06, --short or --all");
+        }
+        if (request.secure && !request.image.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--secure needs nodes in processes: leave out --image");
         }
         return request;
     }

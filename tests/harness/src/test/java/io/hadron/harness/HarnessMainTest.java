@@ -64,6 +64,14 @@ class HarnessMainTest {
     }
 
     @Test
+    void saysWhatCannotBeSecured() throws IOException {
+        assertThat(run("--scenario", "F90", "--secure", "--no-report")).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("knows no TLS", "1 not played");
+        assertThat(run("--scenario", "F01", "--secure", "--image", "an/image")).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("leave out --image");
+    }
+
+    @Test
     void laterOptionsOverrideEarlierOnesAndSettingsAddUp() {
         var request = HarnessRequest.parse("--short --rounds 7 --set A=1 --set B=x=y".split(" "));
         assertThat(request.rounds).isEqualTo(7);

@@ -32,13 +32,32 @@ public interface Cluster extends AutoCloseable {
 
     /** Returns the URL for clients, with some of the nodes. */
     default String url(IntPredicate which) {
-        return "hadron://"
-                + String.join(
-                        ",",
-                        nodes().stream()
-                                .filter(node -> which.test(node.index()))
-                                .map(node -> "127.0.0.1:" + node.port())
-                                .toList());
+        return "hadron://" + addresses(which);
+    }
+
+    /** Returns the contact of a client that may do everything, with all nodes. */
+    default Contact contact() {
+        return contact(_ -> true);
+    }
+
+    /** Returns the contact of a client that may do everything, with some of the nodes. */
+    default Contact contact(IntPredicate which) {
+        return new Contact(url(which), null, null);
+    }
+
+    /** Returns the secrets of a cluster that was started {@link ClusterOptions#secured secured}. */
+    default Secrets secrets() {
+        throw new IllegalStateException("the cluster is not secured");
+    }
+
+    /** Returns the broker ports of some nodes, with commas between them. */
+    default String addresses(IntPredicate which) {
+        return String.join(
+                ",",
+                nodes().stream()
+                        .filter(node -> which.test(node.index()))
+                        .map(node -> "127.0.0.1:" + node.port())
+                        .toList());
     }
 
     default Node node(int index) {

@@ -9,9 +9,11 @@ import java.util.TreeMap;
  * @param nodes number of nodes
  * @param proxied whether all connections go through fault proxies. Network faults need this; time
  *     measurements should do without.
+ * @param secure whether the nodes require TLS and tokens
  * @param settings additional environment variables of every node
  */
-public record ClusterOptions(int nodes, boolean proxied, Map<String, String> settings) {
+public record ClusterOptions(
+        int nodes, boolean proxied, boolean secure, Map<String, String> settings) {
     private static final int MAX_NODES = 9;
 
     public ClusterOptions {
@@ -23,18 +25,23 @@ public record ClusterOptions(int nodes, boolean proxied, Map<String, String> set
 
     /** Creates options for nodes that connect to each other directly. */
     public static ClusterOptions direct(int nodes) {
-        return new ClusterOptions(nodes, false, Map.of());
+        return new ClusterOptions(nodes, false, false, Map.of());
     }
 
     /** Creates options for nodes behind fault proxies. */
     public static ClusterOptions proxied(int nodes) {
-        return new ClusterOptions(nodes, true, Map.of());
+        return new ClusterOptions(nodes, true, false, Map.of());
+    }
+
+    /** Returns a copy whose nodes require TLS and tokens. */
+    public ClusterOptions secured() {
+        return new ClusterOptions(nodes, proxied, true, settings);
     }
 
     /** Returns a copy with one more setting. */
     public ClusterOptions with(String variable, String value) {
         var more = new TreeMap<>(settings);
         more.put(variable, value);
-        return new ClusterOptions(nodes, proxied, more);
+        return new ClusterOptions(nodes, proxied, secure, more);
     }
 }

@@ -63,6 +63,21 @@ public interface Node extends Holder {
     /** Sets an environment variable for the node's next start. */
     void set(String variable, String value);
 
+    /** Returns an environment variable that was set for the node. */
+    default String setting(String variable) {
+        throw new UnsupportedOperationException("the settings of a container apply only inside it");
+    }
+
+    /** Returns the HTTP port of a running node. It changes at each start. */
+    default int adminPort() {
+        throw new UnsupportedOperationException("containers publish only their broker port");
+    }
+
+    /** Returns the process id of a running node. */
+    default long pid() {
+        throw new UnsupportedOperationException("containers have their own process ids");
+    }
+
     /**
      * Sets the jars for the node's next starts, for instance of another version. An empty text
      * restores the current version.

@@ -10,14 +10,14 @@ import io.hadron.launch.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the nodes as processes on loopback ports of this machine. */
@@ -32,6 +32,7 @@ public final class ProcessCluster implements StartableCluster, Network {
     private final SocketOwners owners = new SocketOwners();
     private final Map<Integer, Integer> lives = new TreeMap<>();
     private Preparation preparation = node -> {};
+    private volatile @Nullable Secrets secrets;
 
     /** Other threads read this list. */
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
@@ -62,6 +63,9 @@ public final class ProcessCluster implements StartableCluster, Network {
 
     @Override
     public void start() throws IOException, InterruptedException {
+        if (options.secure()) {
+            secrets = new Secrets(work.resolve("certs"));
+        }
         for (int i = 0; i < options.nodes(); i++) {
             prepare();
             if (i == 0) {
@@ -73,6 +77,26 @@ public final class ProcessCluster implements StartableCluster, Network {
         for (Node node : nodes) {
             node.awaitReady();
         }
+        if (options.secure()) {
+            secrets().readAdminToken(node(0));
+        }
+    }
+
+    @Override
+    public Secrets secrets() {
+        return Objects.requireNonNullElseGet(secrets, StartableCluster.super::secrets);
+    }
+
+    @Override
+    public String url(IntPredicate which) {
+        return (options.secure() ? "hadron+tls://" : "hadron://") + addresses(which);
+    }
+
+    @Override
+    public Contact contact(IntPredicate which) {
+        return options.secure()
+                ? new Contact(url(which), secrets().adminToken(), secrets().tls())
+                : StartableCluster.super.contact(which);
     }
 
     @Override
@@ -112,6 +136,11 @@ public final class ProcessCluster implements StartableCluster, Network {
             node.set("HADRON_LISTEN_ADVERTISED_PORT", Integer.toString(advertised));
         }
         settingsOfMany(node, peer, before);
+        if (options.secure()) {
+            node.set("HADRON_SECURITY_MODE", "required");
+            node.set("HADRON_CLUSTER_SECRET", secrets().clusterSecret());
+            secrets().certify(node);
+        }
         options.settings().forEach(node::set);
         preparation.prepare(node);
         nodes.add(node);
@@ -143,11 +172,7 @@ public final class ProcessCluster implements StartableCluster, Network {
         node.wipe();
         int life = lives.merge(node.index(), 2, (known, _) -> known + 1);
         node.set("HADRON_NODE_ID", node.name() + "-" + life);
-        node.set(
-                "HADRON_CLUSTER_JOIN",
-                Arrays.stream(others(node.index()))
-                        .mapToObj(other -> "127.0.0.1:" + node(other).port())
-                        .collect(Collectors.joining(",")));
+        node.set("HADRON_CLUSTER_JOIN", addresses(other -> other != node.index()));
     }
 
     @Override

@@ -81,6 +81,21 @@ final class ProcessNode implements Node {
     }
 
     @Override
+    public String setting(String variable) {
+        return Objects.requireNonNull(settings.get(variable), variable);
+    }
+
+    @Override
+    public int adminPort() {
+        return current().ready().join().httpPort();
+    }
+
+    @Override
+    public long pid() {
+        return current().pid();
+    }
+
+    @Override
     public void install(String classPath) {
         installed = classPath;
     }

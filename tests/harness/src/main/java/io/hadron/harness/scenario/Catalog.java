@@ -42,6 +42,9 @@ public final class Catalog {
 
     /** Returns why a scenario cannot run with these options; null = it can. */
     static @Nullable String obstacle(Scenario scenario, TrialOptions options) {
+        if (options.secure() && scenario.needs().contains(Need.HISTORY)) {
+            return "begins with a released version that knows no TLS: leave out --secure";
+        }
         String here = scenario.obstacle();
         if (here != null || options.image().isEmpty() || IN_CONTAINERS.contains(scenario.id())) {
             return here;

@@ -56,7 +56,7 @@ final class ControllerScenarios {
 
     static void controllerLeader(Trial trial) throws Exception {
         Stage stage = trial.stage(ClusterOptions.proxied(trial.nodes()), USUAL);
-        SchemaLoad schema = trial.closing(new SchemaLoad(stage.cluster().url(), SCHEMA_PAUSE));
+        SchemaLoad schema = trial.closing(new SchemaLoad(stage.cluster().contact(), SCHEMA_PAUSE));
         for (int round = 0; round < trial.rounds(); round++) {
             awaitChanges(trial, schema, 3);
             Node node = stage.controllerLeader();
@@ -102,7 +102,7 @@ final class ControllerScenarios {
 
     static void withoutMajority(Trial trial) throws Exception {
         Stage stage = trial.stage(ClusterOptions.proxied(3), USUAL);
-        SchemaLoad schema = trial.closing(new SchemaLoad(stage.cluster().url(), SCHEMA_PAUSE));
+        SchemaLoad schema = trial.closing(new SchemaLoad(stage.cluster().contact(), SCHEMA_PAUSE));
         for (int round = 0; round < trial.rounds(); round++) {
             if (round % 2 == 0) {
                 Node node = stage.another(stage.controllerLeader());

@@ -34,7 +34,7 @@ final class CrossedTransactions {
         Stage stage =
                 trial.stage(
                         ClusterOptions.direct(3), WorkloadSpec.USUAL.withRate(50).withoutGroup());
-        try (HadronClient client = HadronClient.connect(stage.cluster().url())) {
+        try (HadronClient client = stage.cluster().contact().builder().connect()) {
             Map<String, Consumer> groups = new HashMap<>();
             for (String stream : List.of("p", "q")) {
                 stage.apply(DDL.replace("NAME", stream));

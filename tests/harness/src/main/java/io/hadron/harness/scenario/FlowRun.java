@@ -38,7 +38,7 @@ final class FlowRun {
                 trial.stage(cluster, WorkloadSpec.USUAL.withRate(50).withoutGroup())
                         .expectingErrors();
         stage.apply(Flow.streams(sideReplicas));
-        load = trial.closing(new FlowLoad(stage.cluster().url()));
+        load = trial.closing(new FlowLoad(stage.cluster().contact()));
         apply(Flow.DIAMOND);
     }
 

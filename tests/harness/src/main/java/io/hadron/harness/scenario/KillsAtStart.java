@@ -4,6 +4,7 @@ import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
+import io.hadron.launch.ReadyLine;
 import java.util.List;
 
 /** F31: kill -9 at random moments while a node starts, recovers or stops. */
@@ -80,7 +81,7 @@ final class KillsAtStart {
         long longest = startMs == 0 ? 1_500 : startMs;
         node.begin();
         Thread.sleep(100 + (long) (trial.random().nextDouble() * longest));
-        boolean met = node.isAlive() && !node.log().contains("ready hadron://");
+        boolean met = node.isAlive() && node.log().lines().noneMatch(ReadyLine::matches);
         node.kill();
         return met;
     }

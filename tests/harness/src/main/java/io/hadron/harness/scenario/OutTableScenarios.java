@@ -67,7 +67,7 @@ final class OutTableScenarios {
         Stage stage =
                 trial.stage(cluster, WorkloadSpec.USUAL.withRate(50).withoutGroup())
                         .expectingErrors();
-        OutTableLoad load = trial.closing(new OutTableLoad(stage.cluster().url(), ids));
+        OutTableLoad load = trial.closing(new OutTableLoad(stage.cluster().contact(), ids));
         for (int round = 0; round < trial.rounds(); round++) {
             awaitRows(trial, load);
             Node leader = leader(stage);

@@ -49,7 +49,9 @@ final class Recreation {
     List<String> readThrough(Node node) {
         List<String> found = new ArrayList<>();
         try (HadronClient client =
-                        HadronClient.builder("hadron://127.0.0.1:" + node.port())
+                        stage.cluster()
+                                .contact(each -> each == node.index())
+                                .builder()
                                 .connectTimeout(WAIT)
                                 .requestTimeout(WAIT)
                                 .connect();

@@ -65,12 +65,13 @@ public final class Stage implements AutoCloseable {
         this.cluster = cluster;
         this.spec = spec;
         client =
-                HadronClient.builder(cluster.url())
+                cluster.contact()
+                        .builder()
                         .name("harness")
                         .requestTimeout(Duration.ofSeconds(30))
                         .connect();
         view = new ClusterView(cluster, client);
-        workload = new Workload(cluster.url(), spec, trial.seed());
+        workload = new Workload(cluster.contact(), spec, trial.seed());
         footprints = new Footprints(cluster::nodes);
     }
 
@@ -98,7 +99,8 @@ public final class Stage implements AutoCloseable {
 
     /** Connects a client that knows only one node and has short timeouts. */
     public HadronClient connect(int index) {
-        return HadronClient.builder(cluster.url(each -> each == index))
+        return cluster.contact(each -> each == index)
+                .builder()
                 .name("harness")
                 .connectTimeout(Duration.ofSeconds(5))
                 .requestTimeout(Duration.ofSeconds(5))
@@ -107,7 +109,7 @@ public final class Stage implements AutoCloseable {
 
     /** Adds a producer that knows only one node. */
     Producer produceThrough(Node node, List<Integer> partitions, int atOnce) {
-        return workload.beside(cluster.url(each -> each == node.index()), partitions, atOnce);
+        return workload.beside(cluster.contact(each -> each == node.index()), partitions, atOnce);
     }
 
     /** Sends a number of large records at once, to all partitions. */

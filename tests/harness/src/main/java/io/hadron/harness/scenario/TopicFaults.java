@@ -63,7 +63,9 @@ final class TopicFaults {
             int node = i;
             clients.add(
                     trial.closing(
-                            HadronClient.builder(stage.cluster().url(each -> each == node))
+                            stage.cluster()
+                                    .contact(each -> each == node)
+                                    .builder()
                                     .name("topics-" + node)
                                     .onNotice(notice -> {
                                         if (String.valueOf(notice).contains("renewed")) {

@@ -40,7 +40,8 @@ final class TransactionScenarios {
                 trial.stage(cluster, WorkloadSpec.USUAL.withRate(50).withoutGroup())
                         .expectingErrors();
         this.load =
-                trial.closing(new TransactionLoad(stage.cluster().url(), clients, trial.seed()));
+                trial.closing(
+                        new TransactionLoad(stage.cluster().contact(), clients, trial.seed()));
     }
 
     static List<Scenario> all() {

@@ -147,7 +147,7 @@ public final class Trial implements AutoCloseable {
     }
 
     private ClusterOptions with(ClusterOptions wanted) {
-        ClusterOptions all = wanted;
+        ClusterOptions all = options.secure() ? wanted.secured() : wanted;
         for (Map.Entry<String, String> setting : options.settings().entrySet()) {
             all = all.with(setting.getKey(), setting.getValue());
         }

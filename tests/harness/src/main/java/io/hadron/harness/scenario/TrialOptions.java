@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * @param image container image of the nodes; empty = the nodes are processes
  * @param settings environment variables of every node; they take precedence over those of the
  *     scenario
+ * @param secure whether every cluster requires TLS and tokens
  */
 public record TrialOptions(
         int rounds,
@@ -20,15 +21,28 @@ public record TrialOptions(
         boolean brief,
         long seed,
         String image,
-        Map<String, String> settings) {
+        Map<String, String> settings,
+        boolean secure) {
     public TrialOptions {
         settings = Map.copyOf(settings);
+    }
+
+    /** Creates options that leave the security of a cluster to the scenario. */
+    public TrialOptions(
+            int rounds,
+            int nodes,
+            boolean brief,
+            long seed,
+            String image,
+            Map<String, String> settings) {
+        this(rounds, nodes, brief, seed, image, settings, false);
     }
 
     /** Returns the options as arguments of the command. */
     String words() {
         var words = new StringBuilder("--rounds " + rounds + " --nodes " + nodes);
         words.append(brief ? " --brief" : "");
+        words.append(secure ? " --secure" : "");
         words.append(image.isEmpty() ? "" : " --image " + image);
         new TreeMap<>(settings)
                 .forEach((name, value) ->

@@ -128,15 +128,17 @@ final class WipedVoters {
 
     private void byDefault() throws Exception {
         for (Node node : wiped) {
-            String others = stage.cluster().url(index -> index != node.index());
-            node.set("HADRON_CLUSTER_JOIN", others.substring("hadron://".length()));
+            String others = stage.cluster().addresses(index -> index != node.index());
+            node.set("HADRON_CLUSTER_JOIN", others);
             node.begin();
         }
     }
 
     private boolean canChange() {
         try (HadronClient client =
-                HadronClient.builder(stage.cluster().url())
+                stage.cluster()
+                        .contact()
+                        .builder()
                         .connectTimeout(Duration.ofSeconds(2))
                         .requestTimeout(Duration.ofSeconds(2))
                         .connect()) {

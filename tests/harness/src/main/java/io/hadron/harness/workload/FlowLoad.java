@@ -16,6 +16,7 @@ import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.harness.cluster.Contact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,9 +70,9 @@ public final class FlowLoad implements AutoCloseable {
     private volatile @Nullable Thread steady;
 
     /** Connects. The streams must exist. */
-    public FlowLoad(String url) {
-        client = connect(url, "flow");
-        workers = List.of(connect(url, "worker-1"), connect(url, "worker-2"));
+    public FlowLoad(Contact contact) {
+        client = connect(contact, "flow");
+        workers = List.of(connect(contact, "worker-1"), connect(contact, "worker-2"));
         publisher =
                 client.publisher(
                         Flow.INPUT,
@@ -83,8 +84,8 @@ public final class FlowLoad implements AutoCloseable {
                                 notice -> history.notices.add(String.valueOf(notice.valueText())));
     }
 
-    private static HadronClient connect(String url, String name) {
-        return HadronClient.builder(url)
+    private static HadronClient connect(Contact contact, String name) {
+        return contact.builder()
                 .name(name)
                 .requestTimeout(Duration.ofSeconds(30))
                 .onNotice(_ -> {})

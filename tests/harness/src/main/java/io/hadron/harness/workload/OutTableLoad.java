@@ -10,6 +10,7 @@ import io.hadron.client.PublisherOptions;
 import io.hadron.client.Reader;
 import io.hadron.client.ReceiptCallback;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.harness.cluster.Contact;
 import io.hadron.history.History;
 import io.hadron.history.Observation.FinalIds;
 import io.hadron.history.Observation.IdConfirmed;
@@ -67,10 +68,10 @@ public final class OutTableLoad implements AutoCloseable {
     /**
      * @param ids the value of {@code dedupe.ids}
      */
-    public OutTableLoad(String url, String ids) {
-        connect(url).admin().apply(ChangeSet.of("table.yaml", DDL.replace("KIND", ids)));
+    public OutTableLoad(Contact contact, String ids) {
+        connect(contact).admin().apply(ChangeSet.of("table.yaml", DDL.replace("KIND", ids)));
         for (int i = 0; i < 2; i++) {
-            HadronClient client = connect(url);
+            HadronClient client = connect(contact);
             client.subscription(STREAM).group("keyed").onError((_, _) -> {}).handle(this::handle);
             producers.add(
                     Thread.ofPlatform()
@@ -81,8 +82,8 @@ public final class OutTableLoad implements AutoCloseable {
         }
     }
 
-    private HadronClient connect(String url) {
-        clients.add(HadronClient.builder(url).name("relay").onNotice(_ -> {}).connect());
+    private HadronClient connect(Contact contact) {
+        clients.add(contact.builder().name("relay").onNotice(_ -> {}).connect());
         return clients.getLast();
     }
 

@@ -5,6 +5,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
+import io.hadron.harness.cluster.Contact;
 import io.hadron.history.Observation;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -17,7 +18,7 @@ public final class Producer {
 
     private final int number;
     private final String name;
-    private final String url;
+    private final Contact contact;
     private final WorkloadSpec spec;
     private final Load load;
     private final Recorder recorder;
@@ -42,10 +43,10 @@ public final class Producer {
         }
     }
 
-    Producer(int number, String url, WorkloadSpec spec, Load load, Recorder recorder) {
+    Producer(int number, Contact contact, WorkloadSpec spec, Load load, Recorder recorder) {
         this.number = number;
         this.name = "producer-" + number;
-        this.url = url;
+        this.contact = contact;
         this.spec = spec;
         this.load = load;
         this.recorder = recorder;
@@ -57,7 +58,7 @@ public final class Producer {
                 PublisherOptions.defaults()
                         .withAcks(spec.acks())
                         .withDeliveryTimeout(spec.deliveryTimeout());
-        try (HadronClient client = Workload.connect(url, name);
+        try (HadronClient client = Workload.connect(contact, name);
                 Publisher publisher = client.publisher(WorkloadSpec.STREAM, options)) {
             long next = System.nanoTime();
             for (int order = 0; going && load.has(order); order++) {

@@ -3,6 +3,7 @@ package io.hadron.harness.workload;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.harness.cluster.Contact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,8 +26,8 @@ public final class SchemaLoad implements AutoCloseable {
     private final Thread worker;
     private int next;
 
-    public SchemaLoad(String url, Duration pause) {
-        client = HadronClient.builder(url).name("schema").requestTimeout(TIMEOUT).connect();
+    public SchemaLoad(Contact contact, Duration pause) {
+        client = contact.builder().name("schema").requestTimeout(TIMEOUT).connect();
         worker = Thread.ofPlatform().name("schema").start(() -> work(pause));
     }
 

@@ -13,6 +13,7 @@ import io.hadron.client.Transaction;
 import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.TransactionList;
+import io.hadron.harness.cluster.Contact;
 import io.hadron.history.History;
 import io.hadron.history.Observation.FinalTransactions;
 import io.hadron.history.Observation.Resolved;
@@ -88,8 +89,8 @@ public final class TransactionLoad implements AutoCloseable {
     private volatile boolean closed;
 
     /** Starts the clients. */
-    public TransactionLoad(String url, int count, long seed) {
-        admin = connect(url);
+    public TransactionLoad(Contact contact, int count, long seed) {
+        admin = connect(contact);
         admin.admin().apply(ChangeSet.of("transactions.yaml", DDL));
         admin.inTransaction(tx ->
                 IntStream.range(0, count * TOKENS_PER_CLIENT)
@@ -105,7 +106,7 @@ public final class TransactionLoad implements AutoCloseable {
         Duration meanPause = Duration.ofSeconds((long) count * PARTITIONS).dividedBy(RATE);
         for (int i = 0; i < count; i++) {
             Consumer consumer =
-                    connect(url)
+                    connect(contact)
                             .subscription(TOKENS)
                             .group("movers")
                             .maxInFlight(PARTITIONS)
@@ -120,8 +121,8 @@ public final class TransactionLoad implements AutoCloseable {
         }
     }
 
-    private HadronClient connect(String url) {
-        clients.add(HadronClient.builder(url).name("mover").onNotice(_ -> {}).connect());
+    private HadronClient connect(Contact contact) {
+        clients.add(contact.builder().name("mover").onNotice(_ -> {}).connect());
         return clients.getLast();
     }
 

@@ -8,6 +8,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
+import io.hadron.harness.cluster.Contact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 public final class Workload implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final String url;
+    private final Contact contact;
     private final WorkloadSpec spec;
     private final Recorder recorder;
     private final long seed;
@@ -31,8 +32,8 @@ public final class Workload implements AutoCloseable {
     private final List<Producer> producers = new ArrayList<>();
     private final List<Thread> others = new ArrayList<>();
 
-    public Workload(String url, WorkloadSpec spec, long seed) {
-        this.url = url;
+    public Workload(Contact contact, WorkloadSpec spec, long seed) {
+        this.contact = contact;
         this.spec = spec;
         this.seed = seed;
         recorder = new Recorder(spec.partitions(), spec.acks() == Acks.WRITE);
@@ -49,7 +50,7 @@ public final class Workload implements AutoCloseable {
     /** Starts all clients. The streams must exist. */
     public Workload start() {
         for (int i = 0; i < spec.producers(); i++) {
-            add(url, new Producer.Load(partitions(), 0, false));
+            add(contact, new Producer.Load(partitions(), 0, false));
         }
         for (int i = 0; i < spec.consumers(); i++) {
             int number = i;
@@ -65,24 +66,24 @@ public final class Workload implements AutoCloseable {
     /**
      * Adds a producer and starts it.
      *
-     * @param nodes URL with the nodes that the producer connects to
+     * @param nodes the nodes that the producer connects to
      * @param partitions partitions to write to
      * @param atOnce number of records to send before the producer keeps to its rate
      */
-    public Producer beside(String nodes, List<Integer> partitions, int atOnce) {
+    public Producer beside(Contact nodes, List<Integer> partitions, int atOnce) {
         return add(nodes, new Producer.Load(partitions, atOnce, false));
     }
 
     /** Adds a producer that sends a number of large records at once. */
     public Producer large(int count) {
-        return add(url, new Producer.Load(partitions(), count, true));
+        return add(contact, new Producer.Load(partitions(), count, true));
     }
 
     private List<Integer> partitions() {
         return IntStream.range(0, spec.partitions()).boxed().toList();
     }
 
-    private Producer add(String nodes, Producer.Load load) {
+    private Producer add(Contact nodes, Producer.Load load) {
         var producer = new Producer(producers.size(), nodes, spec, load, recorder);
         producers.add(producer);
         return producer;
@@ -101,8 +102,8 @@ public final class Workload implements AutoCloseable {
                 });
     }
 
-    static HadronClient connect(String url, String name) {
-        return HadronClient.builder(url)
+    static HadronClient connect(Contact contact, String name) {
+        return contact.builder()
                 .name(name)
                 .connectTimeout(Duration.ofMinutes(1))
                 .requestTimeout(Duration.ofMinutes(1))
@@ -112,7 +113,7 @@ public final class Workload implements AutoCloseable {
     private void consume(int number) {
         String name = "consumer-" + number;
         var member = new Member(name, recorder, new Random(seed + number), spec.hold());
-        try (HadronClient client = connect(url, name);
+        try (HadronClient client = connect(contact, name);
                 Consumer consumer =
                         client.subscription(WorkloadSpec.STREAM)
                                 .group(WorkloadSpec.GROUP)
@@ -132,7 +133,7 @@ public final class Workload implements AutoCloseable {
     }
 
     private void read(String name) {
-        try (HadronClient client = connect(url, name)) {
+        try (HadronClient client = connect(contact, name)) {
             for (long session = 0; consuming.get(); session++) {
                 try (Reader reader =
                         client.reader(WorkloadSpec.STREAM).from(StartAt.first()).open()) {

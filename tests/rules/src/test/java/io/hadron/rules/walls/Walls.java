@@ -99,7 +99,7 @@ final class Walls {
                             Map.entry(
                                     "bench",
                                     List.of("client", "core", "launch", "proto", "storage")),
-                            // Nodes are processes to it: it never calls the server.
+                            // Nodes are processes to it: it calls the server only for keys.
                             Map.entry(
                                     "harness",
                                     List.of(
@@ -109,6 +109,7 @@ final class Walls {
                                             "history",
                                             "launch",
                                             "proto",
+                                            "server",
                                             "simulation",
                                             "storage"))));
 
