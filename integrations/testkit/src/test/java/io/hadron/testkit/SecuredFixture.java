@@ -59,7 +59,10 @@ abstract class SecuredFixture {
     }
 
     final ClientBuilder builder() {
-        return HadronClient.builder(NODE.url()).token(token).onNotice(notices::add);
+        return HadronClient.builder(NODE.url())
+                .token(token)
+                .connectTimeout(SOON)
+                .onNotice(notices::add);
     }
 
     final void awaitNotice(String text) {

@@ -22,6 +22,7 @@ public final class Confirmations {
 
     private final Supplier<CompletionStage<?>> read;
     private final LongSupplier steadyMs;
+    private final long patienceMs;
     private final List<CompletableFuture<Boolean>> waiting = new ArrayList<>();
     private boolean reading;
     private volatile long confirmedMs;
@@ -30,7 +31,12 @@ public final class Confirmations {
      * @param read a linearizable read of the metadata, which fails after a timeout
      */
     public Confirmations(Supplier<CompletionStage<?>> read, LongSupplier steadyMs) {
+        this(read, steadyMs, PATIENCE_MS);
+    }
+
+    Confirmations(Supplier<CompletionStage<?>> read, LongSupplier steadyMs, long patienceMs) {
         this.read = read;
+        this.patienceMs = patienceMs;
         this.steadyMs = steadyMs;
         this.confirmedMs = steadyMs.getAsLong(); // a node catches up before it opens its door
     }
@@ -52,7 +58,7 @@ public final class Confirmations {
                 Thread.ofVirtual().name("confirm-metadata").start(this::readWhileAsked);
             }
         }
-        return result.completeOnTimeout(false, PATIENCE_MS, TimeUnit.MILLISECONDS);
+        return result.completeOnTimeout(false, patienceMs, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the time since the start of the last read that succeeded. */

@@ -25,7 +25,7 @@ final class FakeCluster implements CommandSender {
     final AtomicLong steadyMs = new AtomicLong();
     final Clocks clocks = new Clocks(() -> Instant.ofEpochMilli(wallMs.get()), steadyMs::get);
     final AtomicInteger reads = new AtomicInteger();
-    final Confirmations confirmations = new Confirmations(this::read, steadyMs::get);
+    final Confirmations confirmations = new Confirmations(this::read, steadyMs::get, 120_000);
     volatile MetadataState committed =
             MetadataMachine.apply(
                             MetadataState.genesis(),

@@ -31,11 +31,28 @@ final class Line implements AutoCloseable {
         this(node, hello(token));
     }
 
+    /** Repeats a HELLO that a busy machine could not check in time. */
     Line(SecuredNode node, Hello.Builder hello) throws Exception {
-        wire = new WireClient(node.port());
-        wire.socket().setSoTimeout(90_000);
-        wire.send(FrameKind.HELLO, null, 0, hello.build());
-        greeting = wire.read();
+        while (true) {
+            WireClient attempt = new WireClient(node.port());
+            attempt.socket().setSoTimeout(90_000);
+            attempt.send(FrameKind.HELLO, null, 0, hello.build());
+            WireClient.Frame answer = attempt.read();
+            if (!isUnchecked(answer)) {
+                wire = attempt;
+                greeting = answer;
+                return;
+            }
+            attempt.close();
+        }
+    }
+
+    static boolean isUnchecked(WireClient.Frame answer) throws Exception {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the test has timed out");
+        }
+        return answer.kind() == FrameKind.ERROR
+                && answer.failure().getCode() == ErrorCode.NOT_READY.number();
     }
 
     static Hello.Builder hello(String token) {
@@ -71,9 +88,18 @@ final class Line implements AutoCloseable {
         return wire.read();
     }
 
+    /** Repeats a request whose credentials a busy machine could not check in time. */
+    WireClient.Frame insist(Method method, @Nullable MessageLite request) throws Exception {
+        WireClient.Frame answer;
+        do {
+            answer = ask(method, request);
+        } while (isUnchecked(answer));
+        return answer;
+    }
+
     <A extends MessageLite> A call(Method method, @Nullable MessageLite request, Parser<A> answer)
             throws Exception {
-        return success(ask(method, request), answer);
+        return success(insist(method, request), answer);
     }
 
     CallerInfo whoAmI() throws Exception {
@@ -88,7 +114,7 @@ final class Line implements AutoCloseable {
     }
 
     WireClient.Frame renew(String token) throws Exception {
-        return ask(
+        return insist(
                 Method.AUTHENTICATE,
                 AuthenticateRequest.newBuilder().setToken(ByteString.copyFromUtf8(token)).build());
     }

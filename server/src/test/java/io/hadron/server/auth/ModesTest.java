@@ -4,13 +4,12 @@ import static io.hadron.server.auth.Line.assertFailure;
 import static io.hadron.server.auth.SecuredNode.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.launch.LocalPorts;
 import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Revoked;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -69,12 +68,8 @@ class ModesTest {
                                 "HADRON_SECURITY_MAX_STALE",
                                 maxStale));
         // Members of a cluster must not have the port 0.
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket controller = new ServerSocket(0, 1, loopback);
-                ServerSocket peer = new ServerSocket(0, 1, loopback)) {
-            settings.put("HADRON_CONTROLLER_PORT", Integer.toString(controller.getLocalPort()));
-            settings.put("HADRON_PEER_PORT", Integer.toString(peer.getLocalPort()));
-        }
+        settings.put("HADRON_CONTROLLER_PORT", Integer.toString(LocalPorts.free()));
+        settings.put("HADRON_PEER_PORT", Integer.toString(LocalPorts.free()));
         if (founder != null) {
             settings.put("HADRON_CLUSTER_JOIN", "127.0.0.1:" + founder.port());
         }

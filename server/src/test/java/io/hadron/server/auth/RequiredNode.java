@@ -4,7 +4,6 @@ import static io.hadron.server.auth.Line.assertFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
 import java.io.IOException;
@@ -51,16 +50,10 @@ abstract class RequiredNode {
         return line(Line.hello(token));
     }
 
-    /** Repeats a HELLO that a busy machine could not check in time. */
     final Line line(Hello.Builder hello) throws Exception {
-        while (true) {
-            Line line = new Line(node, hello);
-            lines.add(line);
-            if (line.greeting.kind() != FrameKind.ERROR
-                    || line.greeting.failure().getCode() != ErrorCode.NOT_READY.number()) {
-                return line;
-            }
-        }
+        Line line = new Line(node, hello);
+        lines.add(line);
+        return line;
     }
 
     final Line admin() throws Exception {

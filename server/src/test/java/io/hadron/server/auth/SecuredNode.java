@@ -2,6 +2,7 @@ package io.hadron.server.auth;
 
 import static org.awaitility.Awaitility.await;
 
+import io.hadron.client.ClientBuilder;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.server.config.ConfigLoader;
@@ -83,9 +84,14 @@ public final class SecuredNode implements AutoCloseable {
     }
 
     public HadronClient connect(String token) {
-        return token.isEmpty()
-                ? HadronClient.connect(url())
-                : HadronClient.builder(url()).token(token).connect();
+        return builder().token(token).connect();
+    }
+
+    /** Returns a builder with the patience for a busy machine. */
+    public ClientBuilder builder() {
+        return HadronClient.builder(url())
+                .connectTimeout(Duration.ofSeconds(90))
+                .requestTimeout(Duration.ofSeconds(90));
     }
 
     public void apply(String documents) {

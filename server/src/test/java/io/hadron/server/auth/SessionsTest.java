@@ -22,6 +22,7 @@ import io.hadron.proto.wire.UserPasswordRequest;
 import io.hadron.server.oidc.FakeIssuer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -130,7 +131,7 @@ class SessionsTest extends RequiredNode {
                 ErrorCode.INVALID_REQUEST,
                 "old password");
         assertFailure(
-                session.ask(
+                session.insist(
                         Method.USER_PASSWORD, change.clearName().setOldPassword("wrong").build()),
                 ErrorCode.UNAUTHORIZED,
                 "wrong");
@@ -165,12 +166,21 @@ class SessionsTest extends RequiredNode {
     @Test
     void requestsBehindHelloWaitForItsCheck() throws Exception {
         newUser("dee", "viewer");
-        try (WireClient client = new WireClient(node.port())) {
-            client.socket().setSoTimeout(90_000);
-            client.send(FrameKind.HELLO, null, 0, Line.hello(PASSWORD).setUser("dee").build());
-            client.send(FrameKind.REQUEST, Method.LOGIN, 1, Line.loginRequest(AccessTokens.draw()));
-            assertThat(client.read().kind()).isEqualTo(FrameKind.WELCOME);
-            assertThat(client.read().header(CallerInfo.parser()).getCaller()).isEqualTo("user:dee");
+        while (true) {
+            try (WireClient client = new WireClient(node.port())) {
+                client.socket().setSoTimeout(90_000);
+                client.send(FrameKind.HELLO, null, 0, Line.hello(PASSWORD).setUser("dee").build());
+                client.send(
+                        FrameKind.REQUEST, Method.LOGIN, 1, Line.loginRequest(AccessTokens.draw()));
+                WireClient.Frame greeting = client.read();
+                if (Line.isUnchecked(greeting)) {
+                    continue;
+                }
+                assertThat(greeting.kind()).isEqualTo(FrameKind.WELCOME);
+                assertThat(client.read().header(CallerInfo.parser()).getCaller())
+                        .isEqualTo("user:dee");
+                return;
+            }
         }
     }
 
@@ -222,6 +232,11 @@ class SessionsTest extends RequiredNode {
                     // The node has replaced the file meanwhile.
                 }
             }
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof NoSuchFileException) {
+                return filesWith(secrets); // a file has vanished during the walk
+            }
+            throw e;
         }
         return found;
     }

@@ -9,10 +9,9 @@ import com.nimbusds.jose.util.JSONObjectUtils;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.fixtures.os.Commands;
+import io.hadron.launch.LocalPorts;
 import io.hadron.server.auth.SecuredNode;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -80,6 +79,7 @@ class RealIssuersTest {
         }
         refuses(accessToken("RS256", "mail", "read"), "'aud'");
         refuses(accessToken("opaque", "hadron", "read"), "token");
+
         String writer = accessToken("ES256", "hadron", "read+write");
         endProgram();
         admits(writer, "issuer:corp/ES256", "viewer", "operator");
@@ -119,10 +119,7 @@ class RealIssuersTest {
     void tokensOfVault(@TempDir Path home) throws Exception {
         String folder = System.getenv("HADRON_TEST_VAULT");
         assumeTrue(folder != null, "HADRON_TEST_VAULT must name the folder of the program vault");
-        String address;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + free.getLocalPort();
-        }
+        String address = "127.0.0.1:" + LocalPorts.free();
         url = "http://" + address;
         Path config = Files.writeString(home.resolve("vault.hcl"), "disable_clustering = true\n");
         run(
@@ -187,7 +184,7 @@ class RealIssuersTest {
     }
 
     private static void admits(String token, String caller, String... roles) {
-        try (HadronClient client = HadronClient.builder(node.url()).token(token).connect()) {
+        try (HadronClient client = node.connect(token)) {
             var self = client.admin().access().whoAmI();
             assertThat(self.id()).isEqualTo(caller);
             assertThat(self.roles()).containsExactlyInAnyOrder(roles);
