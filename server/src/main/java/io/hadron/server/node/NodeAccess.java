@@ -56,6 +56,7 @@ final class NodeAccess implements PageGuard, AutoCloseable {
     /** Starts the timers. Must precede the first connection. */
     void watch(Api door, BrokerMetrics metrics) {
         Admissions admissions = door.admissions();
+        admissions.signedTokens().saveKeysIn(config.node().data().resolve("issuer-keys"));
         repeat(admissions::tick);
         QuotaMeters.register(metrics, door.quotas());
         metrics.gauge(

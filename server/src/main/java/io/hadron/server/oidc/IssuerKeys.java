@@ -29,6 +29,7 @@ final class IssuerKeys {
 
     private final KeySource source;
     private final InstantSource clock;
+    private final @Nullable SavedKeys saved;
 
     /** For each key id that tokens named in vain, the number of downloads begun before. */
     private final SequencedMap<String, Long> sought = new LinkedHashMap<>();
@@ -40,9 +41,10 @@ final class IssuerKeys {
     private long lastGood;
     private long endedMs;
 
-    IssuerKeys(KeySource source, InstantSource clock) {
+    IssuerKeys(KeySource source, InstantSource clock, @Nullable SavedKeys saved) {
         this.source = source;
         this.clock = clock;
+        this.saved = saved;
     }
 
     List<JWK> current() {
@@ -114,18 +116,32 @@ final class IssuerKeys {
                 + (keys.isEmpty() ? "; its tokens do not work" : "; the known keys stay in use");
     }
 
+    void forget() {
+        if (saved != null) {
+            Thread.ofVirtual().name("issuer-keys").start(saved::drop);
+        }
+    }
+
     private void downloadAfter(long pauseMs) {
         if (running == null && (begun == 0 || ageMs() >= pauseMs)) {
             CompletableFuture<Void> done = new CompletableFuture<>();
             running = done;
-            begun++;
-            Thread.ofPlatform().name("issuer-keys").daemon().start(() -> download(done));
+            boolean first = begun++ == 0;
+            Thread.ofPlatform().name("issuer-keys").daemon().start(() -> download(first, done));
         }
     }
 
-    private void download(CompletableFuture<Void> done) {
+    private void download(boolean first, CompletableFuture<Void> done) {
         try {
-            replace(KeyDownload.run(source, DOWNLOAD_TIME));
+            if (first && saved != null) {
+                // They are not recent, so tokens still wait a moment for this download.
+                keys = saved.read();
+            }
+            List<JWK> found = KeyDownload.run(source, DOWNLOAD_TIME);
+            replace(found);
+            if (saved != null) {
+                saved.write(found);
+            }
         } catch (NoKeysException e) {
             failed(e);
         } catch (RuntimeException e) {

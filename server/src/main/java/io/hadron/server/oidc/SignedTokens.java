@@ -1,12 +1,14 @@
 package io.hadron.server.oidc;
 
 import io.hadron.core.model.IssuerSpec;
+import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -14,6 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +37,7 @@ public final class SignedTokens implements AutoCloseable {
     private final InstantSource clock;
     private final Duration patience;
     private final Map<KeySource, IssuerKeys> keys = new ConcurrentHashMap<>();
+    private volatile @Nullable Path folder;
 
     /** One thread, so that a flood of tokens takes at most one processor. */
     private final ThreadPoolExecutor checker =
@@ -52,6 +56,11 @@ public final class SignedTokens implements AutoCloseable {
     SignedTokens(InstantSource clock, Duration patience) {
         this.clock = clock;
         this.patience = patience;
+    }
+
+    /** Keeps the keys in this folder across restarts. Must precede the first use. */
+    public void saveKeysIn(Path directory) {
+        folder = directory;
     }
 
     /** Tells a JSON Web Token from Hadron's own tokens, which have no dot. */
@@ -111,14 +120,27 @@ public final class SignedTokens implements AutoCloseable {
     }
 
     private IssuerKeys keysOf(IssuerSpec issuer) {
-        return keys.computeIfAbsent(KeySource.of(issuer), source -> new IssuerKeys(source, clock));
+        Path directory = folder;
+        return keys.computeIfAbsent(
+                KeySource.of(issuer),
+                source ->
+                        new IssuerKeys(
+                                source,
+                                clock,
+                                directory == null
+                                        ? null
+                                        : new SavedKeys(directory, source, clock)));
     }
 
     /** Forgets the keys of all other issuers. */
     public void retain(Map<String, IssuerSpec> issuers) {
-        keys.keySet()
-                .retainAll(
-                        issuers.values().stream().map(KeySource::of).collect(Collectors.toSet()));
+        Set<KeySource> wanted =
+                issuers.values().stream().map(KeySource::of).collect(Collectors.toSet());
+        keys.forEach((source, known) -> {
+            if (!wanted.contains(source) && keys.remove(source, known)) {
+                known.forget();
+            }
+        });
     }
 
     /**

@@ -16,11 +16,14 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.IssuerSpec.RoleMapping;
+import io.hadron.server.auth.SecuredNode;
 import io.hadron.server.oidc.Verdict.Accepted;
 import io.hadron.server.oidc.Verdict.Refused;
 import io.hadron.server.oidc.Verdict.Unavailable;
 import io.hadron.server.oidc.Verdict.UnknownIssuer;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,13 +32,14 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SignedTokensTest {
     private static final RoleMapping EVERYBODY = new RoleMapping("", "", "viewer");
 
     private final FakeIssuer issuer = new FakeIssuer();
     private volatile Instant now = Instant.parse("2030-01-01T00:00:00Z");
-    private final SignedTokens tokens = new SignedTokens(() -> now, Duration.ofMinutes(2));
+    private SignedTokens tokens = new SignedTokens(() -> now, Duration.ofMinutes(2));
     private Map<String, IssuerSpec> issuers = Map.of("corp", issuer.spec(EVERYBODY));
 
     SignedTokensTest() throws Exception {}
@@ -233,6 +237,49 @@ class SignedTokensTest {
         pass(10);
         accepted(signedBy(next));
         assertThat(tokens.troubles()).isEmpty();
+    }
+
+    private void restart(Path folder) {
+        tokens.close();
+        tokens = new SignedTokens(() -> now, Duration.ofMinutes(2));
+        tokens.saveKeysIn(folder);
+    }
+
+    @Test
+    void keysOutlastARestartForADay(@TempDir Path folder) throws Exception {
+        restart(folder);
+        accepted(signedBy(issuer.key));
+        JWK next = FakeIssuer.newKey("next");
+        issuer.publish(next);
+        restart(folder);
+        expect(signedBy(issuer.key), Refused.class, "does not publish");
+
+        issuer.pages.put("/keys", FakeIssuer.page(503, ""));
+        pass(86_399);
+        restart(folder);
+        accepted(signedBy(next));
+        expect(signedBy(issuer.key), Unavailable.class, "status 503");
+
+        pass(1);
+        restart(folder);
+        expect(signedBy(next), Unavailable.class, "status 503");
+    }
+
+    @Test
+    void savedKeysAreReplacedIfDamagedAndEndWithTheirIssuer(@TempDir Path folder) throws Exception {
+        restart(folder);
+        accepted(signedBy(issuer.key));
+        Path file;
+        try (var files = Files.list(folder)) {
+            file = files.findFirst().orElseThrow();
+        }
+        Files.writeString(file, "{");
+        restart(folder);
+        accepted(signedBy(issuer.key));
+        assertThat(file).content().contains(issuer.key.getKeyID());
+
+        tokens.retain(Map.of());
+        SecuredNode.until(() -> Files.notExists(file));
     }
 
     @Test
