@@ -55,14 +55,17 @@ public final class AdminTokenWatch {
             files.offer();
         } else if (!Files.exists(files.offered())) {
             LOG.warn(
-                    "no token, user or issuer may administer this cluster yet. To get a token, run: hadron server admin-token --data {}",
+                    "no token, user or issuer may administer this cluster yet. Only the member with the lowest number writes a first admin-token. To get one here, run: hadron server admin-token --data {}",
                     files.data());
         }
     }
 
     private static boolean hasAdministrator(AccessView access) {
         Set<String> inUse = new HashSet<>();
-        access.tokens().forEach(token -> inUse.addAll(token.roles()));
+        long now = System.currentTimeMillis();
+        access.tokens().stream()
+                .filter(token -> !token.isExpired(now))
+                .forEach(token -> inUse.addAll(token.roles()));
         access.users().forEach(user -> inUse.addAll(user.roles()));
         access.issuers()
                 .forEach(issuer -> issuer.spec().roles().forEach(entry -> inUse.add(entry.role())));

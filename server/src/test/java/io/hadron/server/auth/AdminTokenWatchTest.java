@@ -99,4 +99,14 @@ class AdminTokenWatchTest {
         startedNode().offerFirst(two, new NodeId(1));
         assertThat(files.offered()).exists();
     }
+
+    @Test
+    void anExpiredTokenIsNoAdministrator() throws IOException {
+        cluster.commit(
+                new AccessCommand.CreateToken(
+                        "ops", FakeCluster.hash("old"), List.of("admin"), "anonymous", 2, 1));
+        assertThat(find("old")).isNotNull();
+        startedNode().offerFirst(cluster.committed, new NodeId(1));
+        assertThat(files.offered()).exists();
+    }
 }
