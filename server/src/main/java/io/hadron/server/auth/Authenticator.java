@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,7 @@ public final class Authenticator {
 
     private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
     private static final Refused UNKNOWN = new Refused(Refusals.UNKNOWN_TOKEN);
+    private static final Pattern CHARACTERS = Pattern.compile("[\\w.-]++");
 
     private final Supplier<AccessView> access;
     private final Confirmations confirmations;
@@ -88,6 +90,8 @@ public final class Authenticator {
         } else if (secret.isEmpty()) {
             return completedFuture(
                     credentials.nodeKey() ? Accepted.NODE : new Refused(Refusals.NO_TOKEN));
+        } else if (!CHARACTERS.matcher(secret).matches()) {
+            return completedFuture(new Refused(Refusals.NOT_ALONE));
         } else if (secret.startsWith(AccessTokens.PREFIX)) {
             return drawnToken(TokenHash.of(AccessTokens.hash(secret)));
         }

@@ -20,6 +20,10 @@ public final class Refusals {
                     "Check that the client sends only the token. A signed token may need fewer claims.");
     static final Failure UNKNOWN_TOKEN =
             unauthorized("the token is unknown, or no longer valid", GET_TOKEN);
+    static final Failure NOT_ALONE =
+            unauthorized(
+                    "the token is unknown: it has spaces, quotes, slashes or other characters that no token has",
+                    "Send the secret alone, without JSON or the word Bearer. Name a file with --token-file.");
     static final Failure REVOKED = unauthorized("the token was revoked", GET_TOKEN);
     static final Failure SESSION_ENDED =
             unauthorized("the session has ended", "Start a new one with hadron login.");

@@ -63,10 +63,30 @@ class AuthenticatorTest {
     }
 
     @Test
+    void textAroundATokenIsNamedAsTheCause() {
+        String token = cluster.token("pasted", "viewer");
+        for (String text :
+                List.of(
+                        "Bearer " + token,
+                        "{\"secret\":\"" + token + "\"}",
+                        "HADRON_TOKEN=" + token,
+                        "./ci.token")) {
+            assertThat(check(text)).isCompletedWithValue(new Refused(Refusals.NOT_ALONE));
+        }
+    }
+
+    @Test
     void aNodeThatCannotCheckIsNotReady() {
         cluster.cutOff();
         Refused refused = (Refused) check(cluster.token("new", "viewer")).join();
         assertThat(refused.failure().getCode()).isEqualTo(ErrorCode.NOT_READY.number());
+    }
+
+    @Test
+    void aSilentControllerConfirmsNothing() {
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        assertThat(new Confirmations(() -> read, () -> 0, 1).confirm().join()).isFalse();
+        read.complete(true);
     }
 
     @Test
