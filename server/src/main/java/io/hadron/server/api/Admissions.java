@@ -119,8 +119,12 @@ public final class Admissions {
                 connection, accepted.expiresInMs(parts.clocks.wall().millis()));
     }
 
-    void renew(ApiConnection connection, Accepted next) {
-        Pass pass = passOf(connection);
+    void renew(ApiConnection connection, Accepted next) throws RequestFailure {
+        Pass pass = passes.get(connection);
+        if (pass == null) {
+            // No revocation would reach the new identity.
+            throw new RequestFailure(ErrorCode.CONNECTION_LOST, "the connection has ended");
+        }
         pass.replace(next);
         api.audit().record(AuditEvent.login(pass.caller(), "AUTHENTICATE"));
         check(pass); // a revocation may have missed the new token
