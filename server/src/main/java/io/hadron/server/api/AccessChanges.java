@@ -17,6 +17,7 @@ import io.hadron.server.config.SecurityConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -53,13 +54,13 @@ record AccessChanges(
         AccessSyncRequest request =
                 AccessSyncRequest.newBuilder().setIndex(commit(command)).build();
         // A node that counts as down may only be cut off from the controller, so it is asked too.
-        List<NodeInfo> members = List.copyOf(metadata.get().nodes());
+        List<NodeInfo> members =
+                metadata.get().nodes().stream()
+                        .filter(member -> !member.id().equals(node.self()))
+                        .toList();
         List<Callable<AccessSyncResponse>> calls = new ArrayList<>();
         for (NodeInfo member : members) {
-            calls.add(() ->
-                    member.id().equals(node.self())
-                            ? sync(admissions, request)
-                            : node.cluster().syncAccess(member, request));
+            calls.add(() -> node.cluster().syncAccess(member, request));
         }
         Revoked.Builder answer =
                 Revoked.newBuilder()
@@ -71,12 +72,17 @@ record AccessChanges(
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("access-sync").factory());
         try {
+            // The time limit is for other nodes: a pause of this one is no silence.
+            Future<?> here = threads.submit(() -> sync(admissions, request));
             var results = threads.invokeAll(calls, PATIENCE_SECONDS, TimeUnit.SECONDS);
             for (int i = 0; i < members.size(); i++) {
                 if (results.get(i).state() != Future.State.SUCCESS) {
                     answer.addSilentNodes(members.get(i).id().toString());
                 }
             }
+            here.get();
+        } catch (ExecutionException e) {
+            answer.addSilentNodes(node.self().toString());
         } finally {
             threads.shutdown();
         }
