@@ -64,6 +64,8 @@ public final class ClientBuilder {
      * and more often as the token nears its end. The source runs on its own thread and may block;
      * it is interrupted after the connect timeout. If the first call fails, {@link #connect} throws
      * {@link HadronException.Unauthorized}. Later failures are notices, and the last token stays.
+     * If a signed token expires before the source has the next, the client waits as it does for a
+     * broker that is away.
      */
     public ClientBuilder tokenSource(Supplier<String> value) {
         tokenSource = Objects.requireNonNull(value, "tokenSource");

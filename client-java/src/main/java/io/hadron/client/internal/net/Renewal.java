@@ -23,16 +23,25 @@ final class Renewal implements ReplyHandler {
     /** The last token that the node has got; empty = it could not check that one. */
     private String offered;
 
-    private long acceptedMs = TokenCache.nowMs();
+    private long offeredMs;
+    private long acceptedMs;
 
     /** Counts from {@link #acceptedMs}; 0 = the token never expires. */
     private long lifetimeMs;
 
-    Renewal(Connection connection, TokenCache tokens, String token) {
+    Renewal(Connection connection, TokenCache tokens, String token, long offeredMs) {
         this.connection = connection;
         this.tokens = tokens;
         this.offered = token;
-        this.lifetimeMs = connection.welcome().getExpiresInMs();
+        this.offeredMs = offeredMs;
+        accepted(connection.welcome().getExpiresInMs());
+    }
+
+    /** Counts from the request, since the answer may have been long on its way. */
+    private void accepted(long expiresInMs) {
+        lifetimeMs = expiresInMs;
+        acceptedMs = offeredMs;
+        tokens.accepted(offered, acceptedMs, lifetimeMs);
     }
 
     void start() {
@@ -62,6 +71,7 @@ final class Renewal implements ReplyHandler {
             return;
         }
         offered = newest;
+        offeredMs = TokenCache.nowMs();
         connection.request(
                 Method.AUTHENTICATE,
                 AuthenticateRequest.newBuilder().setToken(ByteString.copyFromUtf8(newest)).build(),
@@ -71,8 +81,7 @@ final class Renewal implements ReplyHandler {
 
     @Override
     public void replied(Frame frame) throws FrameException {
-        lifetimeMs = frame.header(CallerInfo.parser()).getExpiresInMs();
-        acceptedMs = TokenCache.nowMs();
+        accepted(frame.header(CallerInfo.parser()).getExpiresInMs());
         later();
     }
 

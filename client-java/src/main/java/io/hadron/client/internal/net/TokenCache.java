@@ -4,6 +4,7 @@ import io.hadron.client.ClientOptions;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.internal.text.TokenFile;
+import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,11 @@ final class TokenCache {
     /** Bounds the calls that hang and ignore their interrupt. */
     private static final int MOST_THREADS = 4;
 
+    /** Nodes differ a little about the moment of an expiry. */
+    private static final long CLOCK_SLACK_MS = 5_000;
+
+    private record Signed(String token, long endMs) {}
+
     private final Supplier<String> source;
     private final boolean file;
     private final ClientOptions options;
@@ -49,6 +55,7 @@ final class TokenCache {
                     TokenCache::thread);
 
     private volatile @Nullable String token;
+    private volatile @Nullable Signed lastSigned;
     private volatile long endedMs = nowMs() - SOURCE_AGE_MS;
     private volatile long toldMs = nowMs() - REPEAT_MS;
     private @Nullable CompletableFuture<String> reading;
@@ -67,8 +74,33 @@ final class TokenCache {
     }
 
     /** Returns the token to try after a refusal. It is equal if the source has no other. */
-    CompletableFuture<String> after(String refused) {
-        return refused.equals(token) ? read() : get();
+    synchronized CompletableFuture<String> after(String refused) {
+        if (!refused.equals(token)) {
+            return get();
+        }
+        // A read that has begun may have missed the replacement before the revocation.
+        return reading == null || reading.isDone()
+                ? read()
+                : reading.thenCompose(text -> text.equals(refused) ? read() : get());
+    }
+
+    boolean isFile() {
+        return file;
+    }
+
+    /** Notes that a node has accepted a token. A lifetime of 0 has no end. */
+    void accepted(String text, long sinceMs, long lifetimeMs) {
+        if (lifetimeMs > 0 && !AccessTokens.isDrawn(text)) {
+            lastSigned = new Signed(text, sinceMs + lifetimeMs);
+        }
+    }
+
+    /** Returns true for a signed token that has worked until its time ran out. */
+    boolean isOverdue(String text) {
+        Signed last = lastSigned;
+        return last != null
+                && last.token().equals(text)
+                && nowMs() >= last.endMs() - CLOCK_SLACK_MS;
     }
 
     /** Returns the newest token, and asks the source in the background if that is too old. */
@@ -139,7 +171,7 @@ final class TokenCache {
                 Fault.of(code, HadronException.Outcome.DEFINITE, problem)
                         .withAdvice(
                                 file
-                                        ? "Name a readable file that holds the token and nothing else."
+                                        ? "Name a readable file that holds the token and nothing else. hadron token create --save FILE writes one."
                                         : "Check the supplier given to tokenSource, and the service that it asks."),
                 failure);
     }
