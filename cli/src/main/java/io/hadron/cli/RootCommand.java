@@ -4,6 +4,8 @@ import io.hadron.cli.output.Format;
 import io.hadron.cli.session.Credentials;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.GlobalOptions;
+import io.hadron.operations.OperationFailure;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -114,10 +116,19 @@ final class RootCommand implements GlobalOptions.Source {
         Credentials credentials =
                 new Credentials(
                         token,
-                        Credentials.path(env, tokenFile),
-                        Credentials.path(env, ca),
-                        Credentials.path(env, clientCert),
-                        Credentials.path(env, clientKey));
+                        file("--token-file", tokenFile),
+                        file("--ca", ca),
+                        file("--client-cert", clientCert),
+                        file("--client-key", clientKey));
         return new GlobalOptions(format, url, credentials, context, namespace, timeout);
+    }
+
+    /** An unset shell variable must not let the command fall back to other credentials. */
+    private @Nullable Path file(String option, @Nullable String text) {
+        if (text != null && text.isEmpty()) {
+            throw OperationFailure.usage(
+                    option + " is empty", "name a file, or leave the option out");
+        }
+        return Credentials.path(env, text);
     }
 }

@@ -39,6 +39,7 @@ public record ClientOptions(
     private static final int MAX_NAME = 100;
 
     public ClientOptions {
+        Checks.that(token == null || tokenSource == null, "give either a token or a token source");
         addresses = List.copyOf(addresses);
         interceptors = List.copyOf(interceptors);
         Checks.that(!addresses.isEmpty(), "the url names no node");

@@ -49,7 +49,7 @@ public interface AccessAdmin {
     /** Returns all users, sorted by name. */
     List<UserAccount> users();
 
-    /** Sets the password of any user, and ends that user's sessions. */
+    /** Sets the password of another user, and ends that user's sessions. */
     Revocation setPassword(String user, String password);
 
     /** Changes the caller's own password. Ends the caller's sessions, this client's included. */
