@@ -23,6 +23,11 @@ public record NodeAddress(String host, int port) {
 
     /** Parses {@code hadron[+tls]://host[:port][,host[:port]...]}. The scheme is optional. */
     static List<NodeAddress> parseUrl(String url) {
+        if (url.contains("@") || url.contains("?")) {
+            // Other brokers take passwords there, so the message must not repeat the url.
+            throw ClientOptions.invalid(
+                    "the url has an @ or a ?, but takes no user, token or other option; a url looks like hadron://host:7400,other:7400");
+        }
         String rest = url.strip();
         if (rest.startsWith(SCHEME)) {
             rest = rest.substring(SCHEME.length());
@@ -53,7 +58,7 @@ public record NodeAddress(String host, int port) {
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         }
-        if (host.isBlank() || host.contains("/") || host.contains("@")) {
+        if (host.isBlank() || host.contains("/")) {
             throw bad(url, "\"" + part + "\" is not host:port");
         }
         try {

@@ -34,6 +34,12 @@ public final class AccessTokens {
                 && text.chars().skip(PREFIX.length()).allMatch(HexFormat::isHexDigit);
     }
 
+    /** Removes drawn and signed tokens from a message. People type them in the wrong place. */
+    public static String hide(String message) {
+        return message.replaceAll(
+                "hadron_\\p{XDigit}{40,}|\\beyJ[\\w-]++\\.eyJ[\\w.-]++", "(a token)");
+    }
+
     /** Returns the SHA-256 of the whole token in UTF-8. */
     public static byte[] hash(String token) {
         try {

@@ -5,6 +5,7 @@ import io.hadron.client.Problem;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Problems;
+import io.hadron.proto.AccessTokens;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -76,9 +77,9 @@ public final class FailureReport {
     /** Prints {@code hadron: what}, and the advice on its own line. */
     public void message(String what, String advice) {
         PrintStream err = env.err();
-        err.println("hadron: " + what);
+        err.println("hadron: " + AccessTokens.hide(what));
         if (!advice.isEmpty()) {
-            err.println("  " + sentence(advice));
+            err.println("  " + sentence(AccessTokens.hide(advice)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.hadron.client.internal.text;
 
+import io.hadron.proto.AccessTokens;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -68,6 +69,9 @@ public final class TokenFile implements Supplier<String> {
         if (token.isEmpty()) {
             throw new IOException("it is empty");
         }
+        if (token.indexOf(0) >= 0) {
+            throw new IOException("it has zero bytes, like UTF-16 without a byte-order mark");
+        }
         if (token.startsWith("{")) {
             throw new IOException("it holds JSON, and not the token alone");
         }
@@ -82,9 +86,7 @@ public final class TokenFile implements Supplier<String> {
      * People give the token in place of its file, so neither the message nor a cause repeats one.
      */
     private UncheckedIOException unusable(String why) {
-        String text =
-                ("cannot use the token file " + file + ": " + why)
-                        .replaceAll("(hadron_|eyJ)[\\w.-]{40,}", "(a token, not a file name)");
+        String text = AccessTokens.hide("cannot use the token file " + file + ": " + why);
         return new UncheckedIOException(text, new IOException(text));
     }
 }
