@@ -31,6 +31,9 @@ public final class Session implements Call, AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
+    /** The first handshake of a cold JVM can use up a whole attempt. */
+    private static final Duration TLS_CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
     private final Env env;
     private final GlobalOptions options;
     private final Output output;
@@ -106,6 +109,7 @@ public final class Session implements Call, AutoCloseable {
         } catch (HadronException.Unavailable | HadronException.TimedOut e) {
             if (e.code() == ErrorCode.OVERLOADED
                     || e.code() == ErrorCode.CONTROLLER_UNAVAILABLE
+                    || e.code() == ErrorCode.NOT_READY
                     || isFromTls(e)) {
                 throw e; // a node has answered
             }
@@ -139,7 +143,10 @@ public final class Session implements Call, AutoCloseable {
             return to.credentials()
                     .builder(to.url())
                     .name("hadron-cli")
-                    .connectTimeout(Objects.requireNonNullElse(options.timeout(), CONNECT_TIMEOUT))
+                    .connectTimeout(
+                            Objects.requireNonNullElse(
+                                    options.timeout(),
+                                    Target.isTls(to.url()) ? TLS_CONNECT_TIMEOUT : CONNECT_TIMEOUT))
                     .requestTimeout(timeout())
                     .onNotice(this::say);
         } catch (HadronException.Invalid e) {
