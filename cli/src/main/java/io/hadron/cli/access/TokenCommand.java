@@ -59,7 +59,7 @@ public final class TokenCommand {
                 names = "--save",
                 paramLabel = "FILE",
                 description =
-                        "Write the secret to a file that only you may read, and do not print it.")
+                        "Write the secret to a private file, and do not print it. An existing file keeps its owner.")
         private @Nullable String save;
 
         @Override
@@ -99,7 +99,7 @@ public final class TokenCommand {
 
         private void write(Path file, String secret) {
             try {
-                PrivateFile.replace(file, secret.getBytes(StandardCharsets.UTF_8));
+                PrivateFile.replaceForItsReaders(file, secret.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new OperationFailure(
                         FailureKind.FAILED,

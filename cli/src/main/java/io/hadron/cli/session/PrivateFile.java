@@ -4,9 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes small files that only their owner may read. */
 public final class PrivateFile {
@@ -17,6 +22,18 @@ public final class PrivateFile {
      * link, replaces the file behind it.
      */
     public static void replace(Path file, byte[] content) throws IOException {
+        replace(file, content, false);
+    }
+
+    /**
+     * Replaces a file that another user's program may be reading. Keeps its owner. Keeps the read
+     * permission of its group, unless the file was public.
+     */
+    public static void replaceForItsReaders(Path file, byte[] content) throws IOException {
+        replace(file, content, Files.exists(file));
+    }
+
+    private static void replace(Path file, byte[] content, boolean keepReaders) throws IOException {
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path folder = target.getParent();
         if (folder == null) {
@@ -32,6 +49,9 @@ public final class PrivateFile {
                 }
                 channel.force(true);
             }
+            if (keepReaders) {
+                copyReaders(target, draft);
+            }
             Files.move(
                     draft,
                     target,
@@ -42,6 +62,25 @@ public final class PrivateFile {
         }
         try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
             directory.force(true);
+        }
+    }
+
+    private static void copyReaders(Path from, Path to) throws IOException {
+        if (Files.getPosixFilePermissions(from.resolveSibling("."))
+                .contains(PosixFilePermission.OTHERS_WRITE)) {
+            return; // in a folder like /tmp, anybody may have put the old file there
+        }
+        PosixFileAttributes old = Files.readAttributes(from, PosixFileAttributes.class);
+        PosixFileAttributeView next =
+                Files.getFileAttributeView(
+                        to, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (old.permissions().contains(PosixFilePermission.GROUP_READ)
+                && !old.permissions().contains(PosixFilePermission.OTHERS_READ)) {
+            next.setGroup(old.group());
+            next.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
+        }
+        if (!old.owner().equals(next.getOwner())) {
+            next.setOwner(old.owner());
         }
     }
 }
