@@ -6,7 +6,6 @@ import io.hadron.core.model.FileText;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import java.io.BufferedInputStream;
-import java.io.Console;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -26,12 +25,12 @@ final class Prompts {
         }
     }
 
-    String user() {
+    String user() throws IOException {
         if (!env.terminals().in()) {
             throw OperationFailure.usage(
                     "neither a user nor a token is given", "hadron login --user NAME");
         }
-        return Objects.requireNonNullElse(console().readLine("User: "), "").strip();
+        return Objects.requireNonNullElse(new Terminal(env).ask("User: "), "").strip();
     }
 
     String password() throws IOException {
@@ -56,23 +55,18 @@ final class Prompts {
                 : lines(2, "the old and the new password, each on its own line");
     }
 
-    private static String hidden(String prompt) {
-        char[] typed = console().readPassword("%s", prompt);
+    private String hidden(String prompt) throws IOException {
+        String typed = new Terminal(env).askHidden(prompt);
         if (typed == null) {
             throw OperationFailure.failed("no password was typed", "run the command again");
         }
-        return new String(typed);
-    }
-
-    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null when a stream is redirected
-    private static Console console() {
-        Console console = System.console();
-        if (console == null || !console.isTerminal()) {
+        if (typed.indexOf('\ufffd') >= 0) {
+            // All unreadable characters would count as equal.
             throw OperationFailure.usage(
-                    "a prompt needs standard output on the terminal",
-                    "do not redirect the output, or pipe the password in");
+                    "the terminal has sent bytes that are not UTF-8",
+                    "set the terminal and the locale to UTF-8");
         }
-        return console;
+        return typed;
     }
 
     /** Ignores empty lines. Spaces belong to the password. */
