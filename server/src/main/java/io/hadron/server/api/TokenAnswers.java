@@ -15,7 +15,7 @@ import java.time.Duration;
 /** Creates, lists and revokes tokens. On virtual threads. */
 record TokenAnswers(AuthParts parts, AccessChanges changes) {
     /** A page of a list ends at this size, well below the limit of a header. */
-    static final int PAGE_BYTES = 256 << 10;
+    static final int PAGE_BYTES = 64 << 10;
 
     private static final long MAX_LIFETIME_MS = Duration.ofDays(36_525).toMillis();
 
