@@ -63,7 +63,10 @@ public final class LogoutCommand extends CliCommand {
     private static int print(
             Session session, String context, @Nullable Revocation ended, String text) {
         Report<ObjectNode> report = AccessOperations.report(context, ended == null ? NONE : ended);
-        report.json().put("ended", ended != null);
+        report.json()
+                .put("context", context.isEmpty() ? null : context)
+                .put("ended", ended != null)
+                .remove("name");
         return AccessText.print(session, report, text);
     }
 }

@@ -54,7 +54,10 @@ record SessionAnswers(AuthParts parts, AccessChanges changes) {
     }
 
     CallerInfo whoAmI(Call<?, ?> call) {
-        Accepted accepted = call.connection().pass().accepted();
+        return withDocuments(call.connection().pass().accepted());
+    }
+
+    private CallerInfo withDocuments(Accepted accepted) {
         CallerInfo.Builder info = describe(accepted);
         for (String name : accepted.identity().roles()) {
             SchemaObject role = parts.access.get().role(name);
@@ -80,7 +83,7 @@ record SessionAnswers(AuthParts parts, AccessChanges changes) {
                 new AccessCommand.StartSession(
                         hash, owner, caller.identity().roles(), expiresMs, now));
         return switch (parts.authenticator.lookUp(hash)) {
-            case Accepted session -> describe(session).build();
+            case Accepted session -> withDocuments(session);
             case Refused refused -> throw new RequestFailure(refused.failure());
         };
     }

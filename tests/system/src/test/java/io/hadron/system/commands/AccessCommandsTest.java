@@ -1,7 +1,7 @@
 package io.hadron.system.commands;
 
-import static io.hadron.system.commands.SecureDev.expect;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,6 +60,12 @@ class AccessCommandsTest {
         if (dev != null) {
             dev.close();
         }
+    }
+
+    /** Without a timeout, a command waits only ten seconds for its connection. */
+    private static CliRun expect(int code, CliRun.Setup shell, String command) {
+        return SecureDev.expect(
+                code, shell, command.contains("--timeout") ? command : command + " --timeout 1m");
     }
 
     private static String token(String name, String role) {
@@ -112,6 +119,35 @@ class AccessCommandsTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         expect(0, dev.stranger().variable("HADRON_TOKEN_FILE", file.toString()), "cluster status");
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        expect(0, dev.admin(), "token create shared --role viewer --save " + file);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-r-----");
+    }
+
+    @Test
+    void misplacedCredentialsAreRefusedAndNotRepeated() {
+        expect(2, dev.admin(), "whoami --token-file=");
+        assertThat(expect(2, dev.admin(), "login " + dev.token()).err())
+                .doesNotContain(dev.token());
+        assertThat(
+                        expect(
+                                        2,
+                                        dev.admin(),
+                                        "whoami --url " + dev.url().replace("//", "//ann:sesame@"))
+                                .err())
+                .doesNotContain("sesame");
+    }
+
+    @Test
+    void doctorNamesATokenInUseThatEndsSoon() {
+        String secret =
+                expect(0, dev.admin(), "token create ending --role viewer --expires 2d -o table")
+                        .out();
+        expect(0, dev.stranger().variable("HADRON_TOKEN", "\ufeff" + secret), "whoami");
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> dev.admin().run("doctor").out().contains("such as ending"));
     }
 
     @Test
@@ -127,7 +163,8 @@ class AccessCommandsTest {
                 "user create ann --role viewer");
         assertThat(expect(0, dev.admin(), "user list -o table").out()).contains("ann");
         expect(1, person().input(PASSWORD.strip()), "login --user ann");
-        expect(0, person().input(PASSWORD), "login --user ann");
+        assertThat(expect(0, person().input(PASSWORD), "login --user ann").json().path("documents"))
+                .hasSize(1);
         CliRun.Setup bare = new CliRun.Setup().variable("XDG_CONFIG_HOME", home.toString());
         assertThat(expect(0, bare, "context list").out()).contains(dev.url());
         assertThat(expect(0, bare, "whoami").out()).contains("user:ann");
@@ -139,7 +176,9 @@ class AccessCommandsTest {
 
         Path contexts = home.resolve("hadron/contexts.json");
         String session = Json.parse(Files.readString(contexts)).findValue("login").asText();
-        assertThat(expect(0, bare, "logout").json().path("ended").asBoolean()).isTrue();
+        JsonNode logout = expect(0, bare, "logout").json();
+        assertThat(CliRun.fields(logout)).containsExactly("silentNodes", "context", "ended");
+        assertThat(logout.path("ended").asBoolean()).isTrue();
         assertThat(Files.readString(contexts)).doesNotContain(session);
         expect(1, bare, "whoami --token " + session);
     }
