@@ -92,7 +92,7 @@ class LeastRightsTest {
         Publisher publisher = client.publisher(orders);
         publisher.publish(ORDER);
         assertLacks("consume on Stream/" + orders, () -> client.reader(orders).open().poll(LONG));
-        assertLacks("view on Stream/" + stock, () -> client.publisher(stock).publish(ORDER));
+        assertLacks("publish to write", () -> client.publisher(stock).publish(ORDER));
 
         allow("publish: [stock]");
         assertLacks("on Stream/" + orders, () -> publisher.publish(ORDER));

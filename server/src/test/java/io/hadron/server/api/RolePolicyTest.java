@@ -83,6 +83,8 @@ class RolePolicyTest {
         "PUBLISH, Stream/shop/orders",
         "GROUPS, Group/shop/billing",
         "VIEW, Namespace/shop",
+        "VIEW, Pipeline/shop/fulfil",
+        "CLUSTER_VIEW, Cluster",
         "VIEW, Role/admin",
         "STAGES, Stage/shop/fulfil/reserve",
         "TOPICS_LISTEN, Topic/*.a.>",
@@ -95,7 +97,9 @@ class RolePolicyTest {
 
         String spec =
                 refusal.getAdvice()
-                        .replaceAll(".* a role with (.*); the caller has deleted, team.", "$1");
+                        .replaceAll(
+                                ".* a role with (.*?)( \\(.*)?; the caller has deleted, team.",
+                                "$1");
 
         assertThat(refusal.getMessage()).startsWith("token:ci lacks the right ");
         assertThat(guard(withRole(spec)).refusal(needs)).isNull();

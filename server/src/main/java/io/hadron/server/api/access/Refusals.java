@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Identity;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Names;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.proto.ErrorCode;
@@ -83,12 +84,38 @@ final class Refusals {
             case TOKEN, USER, SUBJECT ->
                     target instanceof Target.Branch
                             ? "Deploy under another branch name."
-                            : "Ask an administrator for a role with "
+                            : (right == Right.CLUSTER_ADMIN && target instanceof Target.Named
+                                            ? "Leave this object to an administrator, or ask"
+                                            : "Ask an administrator")
+                                    + " for a role with "
                                     + rule(right, target)
+                                    + otherJobs(right, target)
                                     + "; the caller has "
                                     + roles(who.roles())
                                     + ".";
         };
+    }
+
+    /** Clients look an object up before they use it, so a refused look-up may belong to any job. */
+    private static String otherJobs(Right right, Target target) {
+        if (right == Right.CLUSTER_VIEW) {
+            return " (to drain nodes: cluster: operate)";
+        }
+        if (right != Right.VIEW || !(target instanceof Target.Named named)) {
+            return "";
+        }
+        String jobs =
+                switch (named.kind()) {
+                    case STREAM ->
+                            named.namespace().equals(NamespaceName.SYSTEM.value())
+                                    ? "consume to read"
+                                    : "publish to write, consume to read, manage to change";
+                    case GROUP -> "groups, with consume on its stream, to join; manage to change";
+                    case PIPELINE ->
+                            "stages: [\"" + safe(named.name()) + "/*\"] to work, manage to change";
+                    case NAMESPACE, ROLE, ISSUER, USER, TOKEN -> "";
+                };
+        return jobs.isEmpty() ? "" : " (instead of view: " + jobs + ")";
     }
 
     private static String roles(List<String> names) {
