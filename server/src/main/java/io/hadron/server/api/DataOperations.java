@@ -243,10 +243,11 @@ public final class DataOperations {
                 .and(new Needs.OnStage(request.getAt().getPipeline(), request.getStage()));
     }
 
+    /** A client bundles unrelated messages, so the handler filters a bundle like a list. */
     private static Needs sending(TopicPublishRequest request) {
-        return request.getTopicsCount() == 0
-                ? CALLER_OR_NODE
-                : new Needs.OnTopics(request.getTopicsList());
+        return request.getTopicsCount() == 1
+                ? new Needs.OnTopics(request.getTopicsList())
+                : CALLER_OR_NODE;
     }
 
     private static Needs listening(TopicOpenRequest request) {

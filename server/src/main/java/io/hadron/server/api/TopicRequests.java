@@ -11,12 +11,17 @@ import io.hadron.proto.TopicNames;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.wire.Credit;
+import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TopicAskRequest;
 import io.hadron.proto.wire.TopicDone;
 import io.hadron.proto.wire.TopicOpenRequest;
 import io.hadron.proto.wire.TopicPublishRequest;
 import io.hadron.proto.wire.TopicPush;
 import io.hadron.proto.wire.TopicReplyRequest;
+import io.hadron.server.api.access.Guard;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import io.hadron.server.api.access.Target;
 import io.hadron.server.topic.Published;
 import io.hadron.server.topic.Subscriber;
 import io.hadron.server.topic.TopicRouter;
@@ -79,6 +84,49 @@ final class TopicRequests {
 
     void publish(Call<TopicPublishRequest, TopicDone> call) throws RequestFailure {
         List<String> topics = call.request().getTopicsList();
+        Reply<TopicDone> reply = call.reply();
+        Failure refusal =
+                topics.size() > 1
+                        ? call.checkpoint()
+                                .refusal(
+                                        DataOperations.TOPIC_PUBLISH.name(),
+                                        call.request(),
+                                        new Needs.OnTopics(topics))
+                        : null;
+        if (refusal == null) {
+            router.publish(batches(call), () -> reply.answer(TopicDone.getDefaultInstance()));
+            return;
+        }
+        List<Published> allowed =
+                refusal.getCode() == ErrorCode.FORBIDDEN.number()
+                        ? allowedBatches(call)
+                        : List.of();
+        if (allowed.isEmpty()) {
+            throw new RequestFailure(refusal);
+        }
+        Failure partly =
+                refusal.toBuilder()
+                        .setMessage(
+                                refusal.getMessage()
+                                        + "; only the messages on allowed topics were sent")
+                        .build();
+        router.publish(allowed, () -> reply.fail(partly));
+    }
+
+    private List<Published> allowedBatches(Call<TopicPublishRequest, ?> call) {
+        Guard guard = call.checkpoint().guard();
+        try {
+            return batches(call).stream()
+                    .filter(batch ->
+                            guard.allows(Right.TOPICS_SEND, new Target.Topic(batch.topic())))
+                    .toList();
+        } catch (RequestFailure malformed) {
+            return List.of(); // as in every request, the missing right is reported first
+        }
+    }
+
+    private List<Published> batches(Call<TopicPublishRequest, ?> call) throws RequestFailure {
+        List<String> topics = call.request().getTopicsList();
         List<ByteBuffer> payload =
                 SingleRecords.split(SingleRecords.copy(call.input().payload()), topics.size());
         List<Published> batches = new ArrayList<>(topics.size());
@@ -86,8 +134,7 @@ final class TopicRequests {
             checkName(topics.get(i), false);
             batches.add(new Published(topics.get(i), checked(payload.get(i), Integer.MAX_VALUE)));
         }
-        Reply<TopicDone> reply = call.reply();
-        router.publish(batches, () -> reply.answer(TopicDone.getDefaultInstance()));
+        return batches;
     }
 
     void ask(Call<TopicAskRequest, TopicDone> call) throws RequestFailure {

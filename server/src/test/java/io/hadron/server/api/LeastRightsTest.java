@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -252,6 +253,22 @@ class LeastRightsTest {
         assertLacks(
                 "of the branch theirs",
                 () -> manager.apply(documents(stream("orders")).withBranch("theirs", 999)));
+    }
+
+    @Test
+    void aForbiddenTopicStopsNoOtherMessage() {
+        Topics topics = clientWith("topicsSend: [news.open], topicsListen: ['news.*']").topics();
+        List<String> heard = new CopyOnWriteArrayList<>();
+        topics.subscribe("news.*", message -> heard.add(message.topic()));
+
+        for (int i = 0; i < 100; i++) {
+            topics.publish("news.closed", ORDER);
+            topics.publish("news.open", ORDER);
+        }
+
+        assertLacks("topicsSend on the topic news.closed", topics::flush);
+        await().atMost(LONG).until(() -> heard.size() >= 100);
+        assertThat(heard).containsOnly("news.open");
     }
 
     /** A failure after retries would have another code. */

@@ -291,7 +291,11 @@ final class TopicSender {
         try {
             answered++;
             heldBytes -= size;
-            failure = error == null ? failure : error;
+            // A later refusal must not hide that the outcome of earlier messages is unknown.
+            if (error != null
+                    && (failure == null || failure.outcome() != HadronException.Outcome.UNKNOWN)) {
+                failure = error;
+            }
             more = open != null || !chunks.isEmpty();
             sendQueued = more;
             progress.signalAll();
