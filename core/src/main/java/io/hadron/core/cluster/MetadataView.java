@@ -33,6 +33,9 @@ public interface MetadataView {
     /** The version of the last change set that changed an object; 0 if there is none. */
     long schemaVersion();
 
+    /** Returns the id of the next object. No object with a lower id will be created. */
+    long nextId();
+
     /**
      * The cluster's {@link io.hadron.core.model.FeatureLevel}. Nodes write only formats of this
      * level.

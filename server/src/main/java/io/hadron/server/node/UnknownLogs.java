@@ -2,7 +2,6 @@ package io.hadron.server.node;
 
 import io.hadron.core.cluster.MetadataCommand.ReportEstablished;
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.NodeId;
 import io.hadron.raft.ClusterController;
 import java.util.List;
@@ -39,7 +38,7 @@ final class UnknownLogs {
     }
 
     private static List<Long> unknown(List<Long> logs, MetadataView metadata) {
-        long nextId = ((MetadataState) metadata).counters().nextId();
+        long nextId = metadata.nextId();
         return logs.stream().filter(id -> id >= nextId).toList();
     }
 

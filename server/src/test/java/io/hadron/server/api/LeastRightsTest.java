@@ -20,6 +20,7 @@ import io.hadron.client.Transaction;
 import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.ObjectRef;
 import io.hadron.server.auth.SecuredNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -269,6 +270,17 @@ class LeastRightsTest {
         assertLacks("topicsSend on the topic news.closed", topics::flush);
         await().atMost(LONG).until(() -> heard.size() >= 100);
         assertThat(heard).containsOnly("news.open");
+    }
+
+    @Test
+    void theAckOfADeletedGroupIsNotRepeated() {
+        HadronClient client = clientWith("consume: [orders], groups: [billing]");
+        Delivery held = join(client, "billing").poll(LONG);
+
+        admin.delete(List.of(new ObjectRef("Group", own, "billing")), true);
+
+        assertThatThrownBy(() -> client.inTransaction(late -> late.ack(held)))
+                .hasStackTraceContaining("[GROUP_DELETED]");
     }
 
     /** A failure after retries would have another code. */

@@ -119,6 +119,11 @@ public final class MetadataState implements MetadataView {
     }
 
     @Override
+    public long nextId() {
+        return counters().nextId();
+    }
+
+    @Override
     public long schemaVersion() {
         return tables.counters.schemaVersion();
     }

@@ -1,6 +1,7 @@
 package io.hadron.server.api.access;
 
 import io.hadron.control.session.Caller;
+import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.ControlGroup;
@@ -8,6 +9,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TopicNames;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.TxAck;
@@ -178,11 +180,14 @@ public final class Guard {
         if (refusal != null || granted.contains(Right.GROUPS, id)) {
             return refusal;
         }
-        return byId(
-                Right.GROUPS,
-                Kind.GROUP,
-                id,
-                id < 1 ? null : metadata.get().group(new ObjectId(id)));
+        MetadataView view = metadata.get();
+        refusal = byId(Right.GROUPS, Kind.GROUP, id, id < 1 ? null : view.group(new ObjectId(id)));
+        // A deleted or hidden group will not appear, so the client must not repeat the transaction.
+        return refusal != null
+                        && id < view.nextId()
+                        && refusal.getCode() == ErrorCode.UNAVAILABLE.number()
+                ? Failures.of(ErrorCode.GROUP_DELETED, refusal.getMessage())
+                : refusal;
     }
 
     private @Nullable Failure stage(Needs.OnStage stage) {
