@@ -239,8 +239,9 @@ public final class DataOperations {
     }
 
     private static Needs working(StageOpenRequest request) {
-        return Needs.partition(Right.VIEW, request.getAt().getGroup())
-                .and(new Needs.OnStage(request.getAt().getPipeline(), request.getStage()));
+        // The stage comes first: a deleted pipeline hides its input, and that is no lost right.
+        return new Needs.OnStage(request.getAt().getPipeline(), request.getStage())
+                .and(Needs.partition(Right.VIEW, request.getAt().getGroup()));
     }
 
     /** A client bundles unrelated messages, so the handler filters a bundle like a list. */

@@ -283,6 +283,23 @@ class LeastRightsTest {
                 .hasStackTraceContaining("[GROUP_DELETED]");
     }
 
+    @Test
+    void aWorkerFollowsItsPipelineToAnotherInput() {
+        admin.apply(documents(pipeline("fulfil", "stock", "orders")));
+        AtomicInteger tasks = new AtomicInteger();
+        clientWith("stages: [fulfil/pack]")
+                .stage(own + "/fulfil", "pack")
+                .handle(_ -> {
+                    tasks.incrementAndGet();
+                    return StageOutcome.done().output("box", ORDER);
+                });
+
+        admin.delete(List.of(new ObjectRef("Pipeline", own, "fulfil")), true);
+        admin.apply(documents(pipeline("fulfil", "orders", "stock")));
+
+        await().atMost(LONG).until(() -> tasks.get() > 0);
+    }
+
     /** A failure after retries would have another code. */
     private void assertLacks(String right, ThrowingCallable action) {
         Throwable failure = catchThrowable(action);

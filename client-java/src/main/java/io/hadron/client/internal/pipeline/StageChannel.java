@@ -1,6 +1,7 @@
 package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.LeaderSeeker;
 import io.hadron.client.internal.cluster.Route;
@@ -125,7 +126,33 @@ final class StageChannel implements LeaderSeeker.Seeking {
 
     @Override
     public void failed(HadronException why) {
-        worker.notNow(why);
+        if (why.code() == ErrorCode.FORBIDDEN) {
+            refused(why);
+        } else {
+            worker.notNow(why);
+            findAgain();
+        }
+    }
+
+    /**
+     * The right on a stage shows the input only while the pipeline exists. A worker outlasts that.
+     */
+    private void refused(HadronException why) {
+        PipelineCalls.find(lane, worker.settings().pipeline())
+                .whenComplete((now, failure) -> {
+                    boolean lacksRight =
+                            failure == null
+                                    ? now.getId() == pipeline.getId()
+                                    : Calls.errorOf(failure).code() == ErrorCode.FORBIDDEN;
+                    if (lacksRight) {
+                        worker.notNow(why);
+                    } else {
+                        findAgain();
+                    }
+                });
+    }
+
+    private void findAgain() {
         worker.find();
         lane.later(ABSENT_MS, leader::seek);
     }
