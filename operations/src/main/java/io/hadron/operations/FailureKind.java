@@ -48,6 +48,10 @@ public enum FailureKind {
         if (failure.code() == ErrorCode.TRANSACTION_ENDED) {
             return CONFLICT;
         }
+        if (failure.code() == ErrorCode.ROLLED_BACK
+                && failure.getCause() instanceof HadronException.Unauthorized) {
+            return FAILED;
+        }
         return switch (failure) {
             case HadronException.NotFound _ -> NOT_FOUND;
             case HadronException.Conflict _ -> CONFLICT;

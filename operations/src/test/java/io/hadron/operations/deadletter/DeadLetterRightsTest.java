@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
 import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
 import io.hadron.testkit.LocalHadron;
 import java.time.Duration;
@@ -52,6 +54,12 @@ class DeadLetterRightsTest {
             hadron.publish("dead", letterFrom("default/wages"));
             assertThat(DeadLetterOperations.list(new Limited(viewer), "")).hasSize(1);
 
+            assertThatThrownBy(() ->
+                            reader.inTransaction(
+                                    atomic -> atomic.publish("orders", LocalCall.record("a"))))
+                    .isInstanceOfSatisfying(
+                            HadronException.class,
+                            e -> assertThat(FailureKind.of(e)).isEqualTo(FailureKind.FAILED));
             redrive(both);
             hadron.publish("dead", letterFrom("default/orders"));
 

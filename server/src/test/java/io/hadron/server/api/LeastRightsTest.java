@@ -188,6 +188,7 @@ class LeastRightsTest {
 
         assertThatThrownBy(() -> colleague.outcomeOf(kept.id()))
                 .hasMessageContainingAll("belongs to another caller", "FORBIDDEN");
+        assertLacks("cluster: view", owner.admin()::transactions);
         kept.commit();
 
         assertThat(colleague.outcomeOf(kept.id())).isEqualTo(TransactionOutcome.COMMITTED);

@@ -78,10 +78,18 @@ public record TransactionQueries(Lane lane) {
                                     PARTIAL_AFTER,
                                     () -> listOne(index))
                             .thenApply(answers::add)
-                            .exceptionally(failure ->
-                                    unanswered.add(Calls.errorOf(failure).fault().message()));
+                            .exceptionally(
+                                    failure -> unanswered.add(reasonOf(Calls.errorOf(failure))));
         }
         return CompletableFuture.allOf(all).thenApply(done -> joined(answers, unanswered));
+    }
+
+    /** A refusal fails the whole list. */
+    private static String reasonOf(HadronException error) {
+        if (error instanceof HadronException.Unauthorized) {
+            throw error;
+        }
+        return error.fault().message();
     }
 
     private static TransactionList joined(List<TxListResponse> answers, List<String> unanswered) {
