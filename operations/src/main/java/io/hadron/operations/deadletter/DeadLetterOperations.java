@@ -62,7 +62,7 @@ public final class DeadLetterOperations {
                         .filter(other -> other.name().equals(redrive))
                         .mapToLong(GroupInfo::lag)
                         .findFirst()
-                        .orElse(records);
+                        .orElseGet(() -> withoutMemory(call, owner, records));
         ObjectNode row =
                 Json.object()
                         .put("namespace", owner.namespace())
@@ -71,6 +71,21 @@ public final class DeadLetterOperations {
                         .put("records", records)
                         .put("toRedrive", waiting);
         return owner.pipeline() ? row.put("pipeline", owner.name()) : row;
+    }
+
+    /** The group that remembers the redrives may only be hidden from the caller. */
+    private static long withoutMemory(Call call, LetterOwner owner, long records) {
+        try {
+            if (records > 0) {
+                call.admin().get("Group", owner.namespace(), owner.memory());
+            }
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+            call.say("the number to redrive is an upper bound: " + e.fault().message());
+        }
+        return records;
     }
 
     /** Passes the owner's oldest letters to {@code each}, at most {@code count}. */

@@ -48,7 +48,7 @@ public record LetterOwner(
         String rest = named ? argument.substring(PIPELINE.length()) : argument;
         ObjectRef ref = names.ref("Pipeline", rest);
         List<LetterOwner> found =
-                call.admin().get("", ref.namespace(), ref.name()).stream()
+                call.admin().get(named ? "Pipeline" : "", ref.namespace(), ref.name()).stream()
                         .filter(object ->
                                 object.ref().kind().equals("Pipeline")
                                         || (!named && object.ref().kind().equals("Group")))

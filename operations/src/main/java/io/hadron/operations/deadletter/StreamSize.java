@@ -39,6 +39,7 @@ final class StreamSize {
             if (e.code() != ErrorCode.FORBIDDEN) {
                 throw e;
             }
+            call.say("the number of records is an upper bound: " + e.fault().message());
             return most;
         }
         return count.get();

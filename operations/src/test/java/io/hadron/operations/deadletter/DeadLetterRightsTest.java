@@ -13,6 +13,8 @@ import io.hadron.testkit.LocalHadron;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,27 +34,38 @@ class DeadLetterRightsTest {
             metadata: {name: reader}
             spec: {allow: [{namespace: default, view: [billing], consume: [dead, orders], groups: [redrive.billing]}]}
             ---
+            {kind: Role, metadata: {name: onlooker}, spec: {allow: [{namespace: default, view: [billing, dead]}]}}
+            ---
             {kind: Role, metadata: {name: writer}, spec: {allow: [{namespace: default, publish: [orders, wages]}]}}
             """;
 
-    private record Limited(HadronClient client, Duration timeout, ZoneId zone) implements Call {
+    private record Limited(HadronClient client, Duration timeout, ZoneId zone, List<String> said)
+            implements Call {
         Limited(HadronClient client) {
-            this(client, Duration.ofMinutes(1), ZoneOffset.UTC);
+            this(client, Duration.ofMinutes(1), ZoneOffset.UTC, new ArrayList<>());
         }
 
         @Override
-        public void say(String text) {}
+        public void say(String text) {
+            said.add(text);
+        }
     }
 
     @Test
     void aRedriveHasTheRightsOfItsCallerAndTrustsNoHeader() {
         try (LocalHadron hadron = LocalHadron.startSecured().applyYaml(DOCUMENTS);
-                HadronClient viewer = hadron.connectAs("viewer");
+                HadronClient viewer = hadron.connectAs("onlooker");
                 HadronClient reader = hadron.connectAs("reader");
                 HadronClient both = hadron.connectAs("reader", "writer")) {
             hadron.publish("dead", letterFrom("default/orders"));
             hadron.publish("dead", letterFrom("default/wages"));
-            assertThat(DeadLetterOperations.list(new Limited(viewer), "")).hasSize(1);
+            Limited looking = new Limited(viewer);
+            assertThat(DeadLetterOperations.list(looking, "")).hasSize(1);
+            assertThat(looking.said().toString())
+                    .contains("records is an upper bound", "redrive is an upper bound");
+            assertThatThrownBy(() ->
+                            LetterOwner.find(looking, LocalCall.NAMES, "Pipeline/default/hidden"))
+                    .hasMessageContaining("FORBIDDEN");
 
             assertThatThrownBy(() ->
                             reader.inTransaction(
