@@ -9,8 +9,6 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.raft.ClusterController;
-import io.hadron.server.api.access.Guard;
-import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.RolePolicy;
 import io.hadron.server.api.access.WouldRefuse;
@@ -140,14 +138,6 @@ public final class Api {
     public void suspend(@Nullable Failure failure) {
         suspension = failure;
         connections.forEach(ApiConnection::checkAgain);
-    }
-
-    /** Checks a request that is no operation, such as one on the admin port. */
-    public boolean allows(Caller caller, Needs needs) {
-        return onlyReports
-                || new Guard(caller, policy(), handlers.metadata, _ -> Needs.EVERY_CALLER)
-                                .refusal(needs)
-                        == null;
     }
 
     public List<ApiConnection> connections() {

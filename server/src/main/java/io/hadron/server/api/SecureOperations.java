@@ -18,10 +18,9 @@ public final class SecureOperations {
                     "SECURITY_STATUS",
                     SecurityRequest.parser(),
                     _ -> Needs.cluster(Right.CLUSTER_VIEW),
-                    (node, call) -> {
-                        Api api = call.connection().api;
-                        return node.secure.status(api, api.allows(call.caller(), ADMIN));
-                    });
+                    (node, call) ->
+                            node.secure.status(
+                                    call.connection().api, call.guard().refusal(ADMIN) == null));
 
     public static final Unary<SecurityRequest, SecurityResponse> SECURITY_UNDO =
             TABLE.blocking(
