@@ -59,10 +59,9 @@ public final class RolePolicy implements Policy {
             case TOKEN, USER, SUBJECT ->
                     right == Right.EVERY_CALLER
                             || right == Right.LOGIN
+                            || (right == Right.VIEW && target.equals(TRANSACTIONS))
                             || byRoles(who.roles(), right, target)
-                            || (right == Right.VIEW
-                                    && (target.equals(TRANSACTIONS)
-                                            || seesAsMember(who.roles(), target)));
+                            || (right == Right.VIEW && seesAsMember(who.roles(), target));
         };
     }
 
