@@ -184,7 +184,11 @@ public final class KafkaDriver implements LoadDriver {
         request.putInt(10).putShort((short) 18).putShort((short) 0).putInt(1).putShort((short) 0);
         return new IdleConnections.Script(
                 IdleConnections.firstAddress(spec.target().url()),
-                request.flip(),
+                socket -> {
+socket.getOutputStream().write(request.array());
+socket.getInputStream().skipNBytes(1);
+return socket;
+},
                 ByteBuffer.allocate(0));
     }
 

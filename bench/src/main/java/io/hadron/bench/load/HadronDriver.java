@@ -1,8 +1,6 @@
 package io.hadron.bench.load;
 
-import com.google.protobuf.ByteString;
 import io.hadron.client.Acks;
-import io.hadron.client.ClientOptions;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Partitioner;
@@ -12,15 +10,8 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.proto.batch.Compression;
-import io.hadron.proto.frame.FrameCodec;
-import io.hadron.proto.frame.FrameKind;
-import io.hadron.proto.wire.Hello;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Measures Hadron with its Java client. */
 public final class HadronDriver implements LoadDriver {
@@ -153,29 +144,6 @@ public final class HadronDriver implements LoadDriver {
 
     @Override
     public IdleConnections.Script idleClient() {
-        ClientOptions options = access.builder(spec.target().url()).options();
-        if (options.tls() != null) {
-            throw new IllegalArgumentException(
-                    "idle connections are plain sockets: measure them without TLS");
-        }
-        Supplier<String> source = options.tokenSource();
-        String token = source == null ? Objects.toString(options.token(), "") : source.get();
-        Hello hello =
-                Hello.newBuilder()
-                        .setMinVersion(1)
-                        .setMaxVersion(1)
-                        .setClientName("hadron-bench")
-                        .setToken(ByteString.copyFromUtf8(token))
-                        .build();
-        return new IdleConnections.Script(
-                IdleConnections.firstAddress(spec.target().url()),
-                frame(FrameKind.HELLO, hello),
-                frame(FrameKind.PING, null));
-    }
-
-    private static ByteBuffer frame(FrameKind kind, @Nullable Hello header) {
-        ByteBuffer frame = ByteBuffer.allocate(FrameCodec.headBytes(header));
-        FrameCodec.write(frame, kind, null, 0, header, 0);
-        return frame.flip();
+        return HadronGreeting.script(spec.target().url(), access);
     }
 }
