@@ -20,12 +20,9 @@ final class RequestMemory {
 
     void remember(String requestId, long fingerprint, List<AppliedChange> applied, long timeMs) {
         int count = state.requests().size() + 1;
-        int changes = applied.size();
-        long previous = 0;
-        for (CompletedRequest done : state.requests()) {
-            changes += done.changes().size();
-            previous = done.hasChanges() ? done.version() : done.previous();
-        }
+        int changes = state.rememberedChanges() + applied.size();
+        CompletedRequest last = state.lastRequest();
+        long previous = last == null ? 0 : last.hasChanges() ? last.version() : last.previous();
         boolean dated = state.featureLevel() >= FeatureLevel.ACCESS;
         editor.put(
                 new StateEntry.RequestEntry(

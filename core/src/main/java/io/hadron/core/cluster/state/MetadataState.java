@@ -90,6 +90,15 @@ public final class MetadataState implements MetadataView {
         return tables.requests.values();
     }
 
+    public @Nullable CompletedRequest lastRequest() {
+        return tables.requests.last();
+    }
+
+    /** The number of changes in all remembered requests. */
+    public int rememberedChanges() {
+        return tables.requestChanges;
+    }
+
     /** The entries from which {@link #load} builds this state. */
     public List<StateEntry> entries() {
         List<StateEntry> all = new ArrayList<>();

@@ -85,6 +85,15 @@ final class SortedTree<K extends Comparable<K>, V> {
         return root == null ? null : leftmost(root).value;
     }
 
+    /** The value of the highest key, or null. */
+    public @Nullable V last() {
+        Node<K, V> at = root;
+        while (at != null && at.right != null) {
+            at = at.right;
+        }
+        return at == null ? null : at.value;
+    }
+
     /** All values, sorted by key. */
     public Collection<V> values() {
         return new AbstractCollection<>() {

@@ -46,6 +46,7 @@ final class Tables {
     SortedTree<StreamGroupKey, GroupInfo> streamGroups = SortedTree.empty();
     SortedTree<PartitionKey, ControlGroup> partitions = SortedTree.empty();
     SortedTree<String, CompletedRequest> requestIds = SortedTree.empty();
+    int requestChanges;
 
     final AccessState access;
 
@@ -73,6 +74,7 @@ final class Tables {
         streamGroups = from.streamGroups;
         partitions = from.partitions;
         requestIds = from.requestIds;
+        requestChanges = from.requestChanges;
     }
 
     void put(StateEntry entry) {
@@ -89,6 +91,7 @@ final class Tables {
             case StateEntry.TombstoneEntry(Tombstone dead) ->
                     tombstones = tombstones.upsert(dead.id(), dead);
             case StateEntry.RequestEntry(CompletedRequest done) -> {
+                requestChanges += done.changes().size() - changesOf(done.version());
                 requests = requests.upsert(done.version(), done);
                 if (!done.requestId().isEmpty()) {
                     requestIds = requestIds.upsert(done.requestId(), done);
@@ -118,6 +121,7 @@ final class Tables {
             case StateEntry.TombstoneEntry(Tombstone dead) ->
                     tombstones = tombstones.remove(dead.id());
             case StateEntry.RequestEntry(CompletedRequest done) -> {
+                requestChanges -= changesOf(done.version());
                 requests = requests.remove(done.version());
                 requestIds = requestIds.remove(done.requestId());
             }
@@ -125,6 +129,11 @@ final class Tables {
                     branches = branches.remove(branch.branch());
             case StateEntry.AuditEntry(AuditRecord done) -> audit = audit.remove(done.version());
         }
+    }
+
+    private int changesOf(long version) {
+        CompletedRequest stored = requests.get(version);
+        return stored == null ? 0 : stored.changes().size();
     }
 
     private void put(SchemaObject object) {
