@@ -80,7 +80,8 @@ public final class RaftSettings {
         RaftServerConfigKeys.setCloseThreshold(p, ms(NEVER_MS));
         RaftServerConfigKeys.Read.setOption(p, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         RaftServerConfigKeys.Read.setTimeout(p, ms(5_000));
-        RaftServerConfigKeys.RetryCache.setExpiryTime(p, ms(600_000));
+        // Each attempt has a new call id, so this cache only takes heap. Only time bounds it.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(p, ms(10_000));
     }
 
     private static void setLog(RaftProperties p) {
