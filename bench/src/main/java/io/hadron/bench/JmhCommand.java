@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "jmh",
         mixinStandardHelpOptions = true,
-        description = "Runs microbenchmarks: Codec, Store, Consumer.")
+        description = "Runs microbenchmarks: Codec, Store, Consumer, Rights.")
 final class JmhCommand implements Callable<Integer> {
     private static final List<String> ALL = List.of("io.hadron.bench.jmh");
 
