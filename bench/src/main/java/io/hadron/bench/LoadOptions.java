@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -182,7 +183,7 @@ final class LoadOptions {
 
     LoadDriver driver(LoadSpec spec) {
         if (kafka) {
-            return peerDriver(KAFKA_DRIVER, spec);
+            return peerDriver(KAFKA_DRIVER, spec, access);
         }
         if (rabbitmq) {
             return peerDriver(RABBIT_DRIVER, spec);
@@ -194,12 +195,13 @@ final class LoadOptions {
      * Loads the driver by name, since only the load processes of the other broker have its client
      * on their class path.
      */
-    private static LoadDriver peerDriver(String name, LoadSpec spec) {
+    private static LoadDriver peerDriver(String name, Object... arguments) {
         try {
             return Class.forName(name)
                     .asSubclass(LoadDriver.class)
-                    .getConstructor(LoadSpec.class)
-                    .newInstance(spec);
+                    .getConstructor(
+                            Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new))
+                    .newInstance(arguments);
         } catch (InvocationTargetException e) {
             throw new IllegalStateException(
                     "the client of " + name + " did not start", e.getCause());

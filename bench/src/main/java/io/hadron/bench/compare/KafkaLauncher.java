@@ -105,6 +105,31 @@ final class KafkaLauncher implements Launcher {
         return start(dir, config, port);
     }
 
+    /**
+     * Starts a single broker with a second listener, which has the TLS version and cipher of
+     * Hadron.
+     *
+     * @param keyStore a PEM file with the key and the certificate
+     */
+    Broker startWithTls(Path dir, int tlsPort, Path keyStore) throws IOException {
+        int port = LocalPorts.free();
+        Path config = dir.resolve("server.properties");
+        format(config, dir.resolve("data"), port);
+        Files.writeString(
+                config,
+                Files.readString(config)
+                                .replace("listeners=", "listeners=SSL://127.0.0.1:" + tlsPort + ",")
+                                .replace("protocol.map=", "protocol.map=SSL:SSL,")
+                        +
+"""
+ssl.keystore.type=PEM
+ssl.keystore.location=%s
+ssl.cipher.suites=TLS_AES_128_GCM_SHA256
+"""
+                                .formatted(keyStore));
+        return start(dir, config, port);
+    }
+
     /** Starts a broker in a formatted directory. */
     Broker start(Path dir, Path config, int port) {
         Child child = launch(config, dir.resolve("broker.log"));

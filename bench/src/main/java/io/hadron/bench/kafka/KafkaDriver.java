@@ -1,5 +1,6 @@
 package io.hadron.bench.kafka;
 
+import io.hadron.bench.load.AccessOptions;
 import io.hadron.bench.load.AckMode;
 import io.hadron.bench.load.IdleConnections;
 import io.hadron.bench.load.LoadDriver;
@@ -29,6 +30,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.ByteBufferDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /** Measures Apache Kafka with its own client. Loaded by name. */
 public final class KafkaDriver implements LoadDriver {
@@ -38,11 +40,13 @@ public final class KafkaDriver implements LoadDriver {
     private static final long ADMIN_SECONDS = 30;
 
     private final LoadSpec spec;
+    private final @Nullable String authorities;
     private final Admin admin;
 
-    public KafkaDriver(LoadSpec spec) {
+    public KafkaDriver(LoadSpec spec, AccessOptions access) {
+        this.authorities = access.ca();
         this.spec = spec;
-        admin = Admin.create(Map.of("bootstrap.servers", spec.target().url()));
+        admin = Admin.create(client());
     }
 
     @Override
@@ -185,16 +189,21 @@ public final class KafkaDriver implements LoadDriver {
         return new IdleConnections.Script(
                 IdleConnections.firstAddress(spec.target().url()),
                 socket -> {
-socket.getOutputStream().write(request.array());
-socket.getInputStream().skipNBytes(1);
-return socket;
-},
+                    socket.getOutputStream().write(request.array());
+                    socket.getInputStream().skipNBytes(1);
+                    return socket;
+                },
                 ByteBuffer.allocate(0));
     }
 
     private Map<String, Object> client() {
         Map<String, Object> config = new HashMap<>();
         config.put("bootstrap.servers", spec.target().url());
+        if (authorities != null) {
+            config.put("security.protocol", "SSL");
+            config.put("ssl.truststore.type", "PEM");
+            config.put("ssl.truststore.location", authorities);
+        }
         return config;
     }
 

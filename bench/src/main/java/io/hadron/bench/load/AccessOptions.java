@@ -28,6 +28,11 @@ public final class AccessOptions {
     @Option(names = "--client-key", description = "Its private key; also HADRON_CLIENT_KEY.")
     private @Nullable String clientKey;
 
+    /** Returns the option {@code --ca}, for the clients of other brokers. */
+    public @Nullable String ca() {
+        return ca;
+    }
+
     public HadronClient connect(String url) {
         return builder(url).connect();
     }
