@@ -14,6 +14,11 @@ record Broker(Side side, List<Child> nodes, String url, Path data) implements Au
         nodes = List.copyOf(nodes);
     }
 
+    /** Returns this broker as seen through another of its listeners. */
+    Broker at(String otherUrl) {
+        return new Broker(side, nodes, otherUrl, data);
+    }
+
     /** Returns the CPU time used by all processes so far, in seconds. */
     double cpuSeconds() {
         return nodes.stream()

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Runs steps on one broker. All loads share one load process. Each load has its own consumer group,
+ * Runs steps on a broker. All loads share one load process. Each load has its own consumer group,
  * and its own stream unless it only reads.
  */
 final class LoadRunner implements AutoCloseable {
@@ -38,13 +38,17 @@ final class LoadRunner implements AutoCloseable {
     }
 
     Measurement run(Step step) {
+        return run(step, new Variant("", broker));
+    }
+
+    Measurement run(Step step, Variant variant) {
         boolean first = begun.add(step);
         String name = "bench-" + ++count;
         String stream = step.filler().isEmpty() ? name : step.id();
         Thread limit = loads.limit(LIMIT_SECONDS);
         try {
             if (first && !step.filler().isEmpty()) {
-                start(step.filler(), stream, name);
+                start(step.filler(), variant, stream, name);
                 LoadResult filled = result();
                 if (!filled.sound()) {
                     throw new IllegalStateException("could not fill the stream: " + filled);
@@ -52,8 +56,8 @@ final class LoadRunner implements AutoCloseable {
             }
             List<String> arguments = new ArrayList<>(first ? step.arguments() : step.repetition());
             arguments.add("--marks");
-            start(arguments, stream, name);
-            return measure(step, first);
+            start(arguments, variant, stream, name);
+            return measure(step, variant, first);
         } finally {
             limit.interrupt();
         }
@@ -63,9 +67,10 @@ final class LoadRunner implements AutoCloseable {
      * Measures one load. The load process stops at the start and the end of the measured part, and
      * waits until it is told to continue.
      */
-    private Measurement measure(Step step, boolean first) {
+    private Measurement measure(Step step, Variant variant, boolean first) {
+        Broker target = variant.broker();
         await(Marker.BEGIN.line());
-        Rest.ofBroker(broker);
+        Rest.ofBroker(target);
         Rest.ofDisk();
         // Touching memory disturbs the disk for longer than a latency measurement takes.
         if (!step.metric().isLatency()) {
@@ -73,14 +78,16 @@ final class LoadRunner implements AutoCloseable {
         } else if (first) {
             Rest.ofSyncs(dir);
         }
-        double cpuBefore = Rest.cpu(broker);
+        Runnable endOtherWork = variant.beside().get();
+        double cpuBefore = Rest.cpu(target);
         OtherLoad othersBefore = OtherLoad.now();
         loads.tell("");
         await(Marker.END.line());
         OtherLoad othersAfter = OtherLoad.now();
-        double mib = broker.residentMib();
-        Rest.ofBroker(broker);
-        double cpuAfter = Rest.cpu(broker);
+        double mib = target.residentMib();
+        endOtherWork.run();
+        Rest.ofBroker(target);
+        double cpuAfter = Rest.cpu(target);
         loads.tell("");
         return new Measurement(
                 step.id(),
@@ -91,9 +98,10 @@ final class LoadRunner implements AutoCloseable {
                 othersAfter.shareSince(othersBefore));
     }
 
-    private void start(List<String> arguments, String stream, String group) {
+    private void start(List<String> arguments, Variant variant, String stream, String group) {
         List<String> command = new ArrayList<>(arguments);
-        command.addAll(launcher.loadArguments(broker, fsync));
+        command.addAll(launcher.loadArguments(variant.broker(), fsync));
+        command.addAll(variant.arguments());
         command.addAll(List.of("--stream", stream, "--group", group, "-o", "json"));
         loads.tell(String.join("\t", command));
     }

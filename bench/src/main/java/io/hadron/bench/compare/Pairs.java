@@ -1,0 +1,102 @@
+package io.hadron.bench.compare;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The loads of one step in two variants. Each ratio is taken within a pair, since the speed of a
+ * machine drifts.
+ */
+record Pairs(Step step, Loads base, Loads other) {
+    record Loads(Variant variant, List<Measurement> measured) {
+        List<Double> values(ToDoubleFunction<Measurement> value) {
+            return measured.stream().map(value::applyAsDouble).toList();
+        }
+    }
+
+    /**
+     * Runs the pairs. The variants take turns at going first, so that a warming broker favours
+     * neither.
+     */
+    static Pairs run(
+            BiFunction<Step, Variant, Measurement> runner,
+            Step step,
+            Variant base,
+            Variant other,
+            int warmPairs,
+            int pairs) {
+        List<Loads> both =
+                List.of(new Loads(base, new ArrayList<>()), new Loads(other, new ArrayList<>()));
+        for (int pair = -warmPairs; pair < pairs; pair++) {
+            for (Loads loads : pair % 2 == 0 ? both : both.reversed()) {
+                Measurement load = runner.apply(step, loads.variant());
+                if (!load.result().sound()) {
+                    throw new IllegalStateException("a load has failed: " + load.result());
+                }
+                System.err.printf(
+                        "  %s %-7s %-9s %9.2f %s, CPU s: broker %.2f, client %.2f; others %.0f%%%n",
+                        step.id(),
+                        pair < 0 ? "warm-up" : "pair " + (pair + 1),
+                        loads.variant().name(),
+                        step.metric().of(load.result()),
+                        step.metric().unit(),
+                        load.brokerCpuSeconds(),
+                        load.result().clientCpuSeconds(),
+                        load.otherShare() * 100);
+                if (pair >= 0) {
+                    loads.measured().add(load);
+                }
+            }
+        }
+        return new Pairs(step, both.getFirst(), both.getLast());
+    }
+
+    /** Adds the step's figure and the processor times. Returns the median ratio of that figure. */
+    double report(Findings findings) {
+        Metric metric = step.metric();
+        double ratio =
+                compare(
+                        findings,
+                        metric.unit(),
+                        load -> metric.of(load.result()),
+                        step.goals().getFirst().bar());
+        compare(
+                findings,
+                "broker CPU s/million",
+                Measurement::brokerCpuSecondsPerMillion,
+                new Bar.None());
+        compare(
+                findings,
+                "client CPU s/million",
+                load -> load.result().clientCpuSecondsPerMillion(),
+                new Bar.None());
+        long disturbed =
+                Stream.concat(base.measured().stream(), other.measured().stream())
+                        .filter(Measurement::spoiled)
+                        .count();
+        if (disturbed > 0) {
+            findings.problem(
+                    step.id() + ": other processes disturbed " + disturbed + " of the loads");
+        }
+        return ratio;
+    }
+
+    private double compare(
+            Findings findings, String unit, ToDoubleFunction<Measurement> value, Bar bar) {
+        String name = step.id() + ": " + unit + ", ";
+        List<Double> ofBase = base.values(value);
+        List<Double> ofOther = other.values(value);
+        findings.add(name + base.variant().name(), ofBase);
+        findings.add(name + other.variant().name(), ofOther);
+        return findings.add(
+                name + "ratio",
+                IntStream.range(0, ofBase.size())
+                        .mapToObj(i -> ofOther.get(i) / ofBase.get(i))
+                        .toList(),
+                bar);
+    }
+}
