@@ -1,5 +1,6 @@
 package io.hadron.bench;
 
+import io.hadron.bench.compare.AccessCommand;
 import io.hadron.bench.compare.CompareCommand;
 import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.feature.IdsCommand;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
             PipelineCommand.class,
             TopicsCommand.class,
             CompareCommand.class,
+            AccessCommand.class,
             JmhCommand.class,
             LoadProcessCommand.class,
         })

@@ -37,6 +37,8 @@ class BenchMainTest {
         assertThat(BenchMain.run("produce", "--help")).isZero();
         assertThat(BenchMain.run("compare", "--help")).isZero();
         assertThat(BenchMain.run("produce", "--batch-size", "many")).isEqualTo(2);
+        assertThat(BenchMain.run("access", "--only", "tsl")).isEqualTo(2);
+        assertThat(BenchMain.run("access", "--pairs", "0")).isEqualTo(2);
         assertThat(BenchMain.run("prodcue")).isEqualTo(2);
         assertThat(BenchMain.run("produce", "--record-size", "3")).isEqualTo(2);
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Starts Hadron the way its users do. */
 final class HadronLauncher implements Launcher {
@@ -28,6 +29,7 @@ final class HadronLauncher implements Launcher {
     private final Path launcher;
     private final String moreConfig;
     private final int nodes;
+    private final Map<String, String> variables;
 
     /**
      * Creates a launcher.
@@ -37,6 +39,12 @@ final class HadronLauncher implements Launcher {
      * @param nodes number of nodes; 1 = a single node without a cluster
      */
     HadronLauncher(Path launcher, String moreConfig, int nodes) {
+        this(launcher, moreConfig, nodes, Map.of());
+    }
+
+    /** Creates a launcher whose nodes get further settings as environment variables. */
+    HadronLauncher(Path launcher, String moreConfig, int nodes, Map<String, String> variables) {
+        this.variables = variables;
         this.launcher = launcher;
         this.moreConfig = moreConfig;
         this.nodes = nodes;
@@ -131,6 +139,7 @@ final class HadronLauncher implements Launcher {
         return Child.node(
                 NodeCommand.launcher(launcher)
                         .arguments("start", "--config", configFile(dir, node).toString())
+                        .set(variables)
                         .set("HADRON_HEAP", String.join(" ", HEAP))
                         .set("HADRON_LIMITS_MAX_CONNECTIONS", MOST_CONNECTIONS),
                 dir.resolve("broker-" + node + ".log"));
