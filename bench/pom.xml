@@ -60,6 +60,13 @@
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
       <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <!-- Its edition has the class names of the server's. -->
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- The same for bench/rabbitmq-peer. -->

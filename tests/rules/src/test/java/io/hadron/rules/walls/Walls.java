@@ -98,7 +98,15 @@ final class Walls {
                                     List.of("control", "core", "history", "proto", "storage")),
                             Map.entry(
                                     "bench",
-                                    List.of("client", "core", "launch", "proto", "storage")),
+                                    List.of(
+                                            "client",
+                                            "control.session",
+                                            "core",
+                                            "ddl",
+                                            "launch",
+                                            "proto",
+                                            "server.api.access",
+                                            "storage")),
                             // Nodes are processes to it: it calls the server only for keys.
                             Map.entry(
                                     "harness",
