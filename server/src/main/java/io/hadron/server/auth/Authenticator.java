@@ -196,7 +196,7 @@ public final class Authenticator {
                         token.expires().toEpochMilli());
             }
             case Verdict.Refused(String reason) -> badSignedToken(reason);
-            case Verdict.UnknownIssuer(String reason) -> badSignedToken(reason);
+
             case Verdict.Unavailable(String reason) -> new Refused(Refusals.notReady(reason));
         };
     }

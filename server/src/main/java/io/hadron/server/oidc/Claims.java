@@ -55,7 +55,7 @@ final class Claims {
     /** Call only after the signature was verified: the reasons tell about the Issuer. */
     Verdict judge(String name, IssuerSpec issuer, Instant now) {
         if (!isFor(issuer)) {
-            return new Verdict.UnknownIssuer(
+            return new Verdict.Refused(
                     "the token's claim 'aud' lacks the spec.audience of its Issuer");
         }
         Instant expires = claims.getExpirationTime().toInstant();
@@ -87,7 +87,7 @@ final class Claims {
                         .distinct()
                         .toList();
         return roles.isEmpty()
-                ? new Verdict.UnknownIssuer(
+                ? new Verdict.Refused(
                         "the token's claims match no entry in spec.roles of the Issuer " + name)
                 : new Verdict.Accepted(name, subject, roles, expires.plus(LATE));
     }

@@ -91,7 +91,7 @@ public final class SignedTokens implements AutoCloseable {
         Map.Entry<String, IssuerSpec> issuer = token.claims().issuerAmong(issuers);
         if (issuer == null) {
             return CompletableFuture.completedFuture(
-                    new Verdict.UnknownIssuer(
+                    new Verdict.Refused(
                             "no Issuer has exactly the token's claim 'iss' as its spec.issuer"));
         }
         IssuerKeys known = keysOf(issuer.getValue());

@@ -14,9 +14,6 @@ public sealed interface Verdict {
 
     record Refused(String reason) implements Verdict {}
 
-    /** No Issuer admits the token. Newer metadata may change that. */
-    record UnknownIssuer(String reason) implements Verdict {}
-
     /** The token cannot be checked now. The caller may try again. */
     record Unavailable(String reason) implements Verdict {}
 }

@@ -20,7 +20,6 @@ import io.hadron.server.auth.SecuredNode;
 import io.hadron.server.oidc.Verdict.Accepted;
 import io.hadron.server.oidc.Verdict.Refused;
 import io.hadron.server.oidc.Verdict.Unavailable;
-import io.hadron.server.oidc.Verdict.UnknownIssuer;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +127,7 @@ class SignedTokensTest {
     void theAudienceChoosesTheIssuer() throws Exception {
         accepted(issuer.sign(claims().audience(List.of("mail", "hadron"))));
         String other = issuer.sign(claims().audience("mail"));
-        expect(other, UnknownIssuer.class, "'aud'");
+        expect(other, Refused.class, "'aud'");
 
         issuers =
                 Map.of(
@@ -178,7 +177,7 @@ class SignedTokensTest {
 
         assertThat(accepted(token).roles())
                 .containsExactly("text", "list", "scope", "flag", "number", "path");
-        expect(issuer.sign(claims()), UnknownIssuer.class, "match no entry");
+        expect(issuer.sign(claims()), Refused.class, "match no entry");
     }
 
     @Test
@@ -188,7 +187,7 @@ class SignedTokensTest {
             var header =
                     header(other.key).jwkURL(keys).x509CertURL(keys).jwk(other.key.toPublicJWK());
             expect(sign(other.key, header, claims()), Refused.class, "signature");
-            expect(other.sign(claims().issuer(other.url)), UnknownIssuer.class, "'iss'");
+            expect(other.sign(claims().issuer(other.url)), Refused.class, "'iss'");
             assertThat(other.asked).isEmpty();
         }
     }
