@@ -142,11 +142,16 @@ final class Credential {
         if (greeting.getToken().size() <= AccessTokens.MAX_BYTES) {
             return dial.apply(greeting);
         }
-        return CompletableFuture.failedFuture(
-                HadronException.of(
-                        Fault.of(ErrorCode.UNAUTHORIZED, "the token is larger than 16 KiB")
+        Fault fault =
+                greeting.getUser().isEmpty()
+                        ? Fault.of(ErrorCode.UNAUTHORIZED, "the token is larger than 16 KiB")
                                 .withAdvice(
-                                        "Check that the text is a token, or ask its issuer for one with fewer claims.")));
+                                        "Check that the text is a token, or ask its issuer for one with fewer claims.")
+                        : Fault.of(
+                                        ErrorCode.UNAUTHORIZED,
+                                        "the password has more than 1,024 characters")
+                                .withAdvice("Check that the text is the password alone.");
+        return CompletableFuture.failedFuture(HadronException.of(fault));
     }
 
     /** Moves a failure to the event loop too, which {@code thenComposeAsync} does not. */

@@ -129,6 +129,8 @@ class AccessCommandsTest {
     @Test
     void misplacedCredentialsAreRefusedAndNotRepeated() {
         expect(2, dev.admin(), "whoami --token-file=");
+        assertThat(expect(1, person().input("x".repeat(20_000)), "login --user ann").err())
+                .contains("password has more");
         assertThat(expect(2, dev.admin(), "login " + dev.token()).err())
                 .doesNotContain(dev.token());
         assertThat(
