@@ -5,11 +5,14 @@ import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.AccessView;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.AccessSyncRequest;
 import io.hadron.proto.wire.AccessSyncResponse;
+import io.hadron.proto.wire.Change;
+import io.hadron.proto.wire.ChangeResponse;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import io.hadron.proto.wire.Revoked;
@@ -51,8 +54,37 @@ record AccessChanges(
      */
     Revoked revoke(Admissions admissions, Supplier<AccessCommand> command)
             throws RequestFailure, InterruptedException {
-        AccessSyncRequest request =
-                AccessSyncRequest.newBuilder().setIndex(commit(command)).build();
+        return spread(admissions, commit(command));
+    }
+
+    /**
+     * Waits until each node has the roles and issuers of an applied change, and warns of silent
+     * nodes. A node that lags would refuse a new right, and clients do not retry that.
+     */
+    ChangeResponse inForce(Admissions admissions, ChangeResponse applied)
+            throws InterruptedException {
+        ChangeResponse.Builder answer = applied.toBuilder();
+        List<Change.Builder> changes =
+                answer.getChangesBuilderList().stream()
+                        .filter(change -> !change.getAction().equals("none"))
+                        .filter(change ->
+                                Kind.of(change.getObject().getKind()).orElseThrow().isAccess())
+                        .toList();
+        if (changes.isEmpty() || config.mode() == SecurityMode.OPEN) {
+            return applied;
+        }
+        for (String silent : spread(admissions, applied.getVersion()).getSilentNodesList()) {
+            changes.forEach(change ->
+                    change.addWarnings(
+                            "node "
+                                    + silent
+                                    + " has not confirmed this change, and may still use the old rights; see hadron cluster status"));
+        }
+        return answer.build();
+    }
+
+    private Revoked spread(Admissions admissions, long version) throws InterruptedException {
+        AccessSyncRequest request = AccessSyncRequest.newBuilder().setIndex(version).build();
         // A node that counts as down may only be cut off from the controller, so it is asked too.
         List<NodeInfo> members =
                 metadata.get().nodes().stream()
@@ -87,7 +119,9 @@ record AccessChanges(
             threads.shutdown();
         }
         if (answer.getSilentNodesCount() > 0) {
-            LOG.warn("the nodes {} have not confirmed a revocation", answer.getSilentNodesList());
+            LOG.warn(
+                    "the nodes {} have not confirmed a change of access",
+                    answer.getSilentNodesList());
         }
         return answer.build();
     }

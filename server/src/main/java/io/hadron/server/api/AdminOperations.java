@@ -77,12 +77,14 @@ public final class AdminOperations {
                     (node, call) -> call.shown().of(node.schema.plan(call.request())));
 
     public static final Unary<ChangeRequest, ChangeResponse> APPLY =
-            TABLE.blocking(
+            TABLE.revoking(
                     "APPLY",
                     ChangeRequest.parser(),
                     SchemaRequests::documents,
                     SchemaRequests.Documents::needs,
-                    (node, call) -> node.changes.apply(call));
+                    (node, call) ->
+                            node.accessChanges.inForce(
+                                    call.connection().admissions(), node.changes.apply(call)));
 
     public static final Unary<ChangeRequest, ChangeResponse> LINT =
             TABLE.blocking(
@@ -92,12 +94,14 @@ public final class AdminOperations {
                     (node, call) -> node.schema.lint(call.request()));
 
     public static final Unary<DeleteRequest, ChangeResponse> DELETE =
-            TABLE.blocking(
+            TABLE.revoking(
                     "DELETE",
                     DeleteRequest.parser(),
                     SchemaRequests::deletion,
                     changes -> Needs.each(changes.deletes(), Needs::change),
-                    (node, call) -> node.changes.delete(call));
+                    (node, call) ->
+                            node.accessChanges.inForce(
+                                    call.connection().admissions(), node.changes.delete(call)));
 
     public static final Unary<GetRequest, GetResponse> GET =
             TABLE.blocking(

@@ -75,8 +75,18 @@ final class Table {
      */
     <Q extends MessageLite, A extends MessageLite> Unary<Q, A> revoking(
             String name, Parser<Q> parser, Function<Q, Needs> needs, Answer<Q, A> answer) {
-        Handler<Q, A> handler =
+        return revoking(name, parser, request -> request, needs, answer);
+    }
+
+    <Q extends MessageLite, R, A extends MessageLite> Unary<Q, A> revoking(
+            String name,
+            Parser<Q> parser,
+            Reading<Q, R> reading,
+            Function<R, Needs> needs,
+            Answer<R, A> answer) {
+        Handler<R, A> handler =
                 (node, call) -> {
+                    node.system.before(call.request());
                     Pass pass = call.connection().pass();
                     pass.awaitAnswer();
                     try {
@@ -85,8 +95,7 @@ final class Table {
                         pass.answered();
                     }
                 };
-        Steps<Q, Q, A> steps = new Steps<>(request -> request, needs, handler);
-        return add(new Unary<>(name, parser, Mode.BLOCKING, steps));
+        return add(new Unary<>(name, parser, Mode.BLOCKING, new Steps<>(reading, needs, handler)));
     }
 
     /** The handler opens a channel. It runs on the calling thread and must not block. */
