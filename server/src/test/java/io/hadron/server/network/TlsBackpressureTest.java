@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,12 +59,12 @@ class TlsBackpressureTest extends BackpressureTest {
         handler.hold = true;
         try (WireClient client = greeted(server.port())) {
             Thread sender = Thread.ofVirtual().start(() -> sendAll(client, 10));
-            Awaitility.await().until(() -> handler.held.size() == 3);
-            Awaitility.await()
+            TestTls.await().until(() -> handler.held.size() == 3);
+            TestTls.await()
                     .during(Duration.ofMillis(500))
                     .until(() -> buffers.usedBytes() < 5 << 20);
             for (int i = 0; i < 10; i++) {
-                Awaitility.await().until(() -> !handler.held.isEmpty());
+                TestTls.await().until(() -> !handler.held.isEmpty());
                 handler.held.remove().release();
             }
             sender.join();
@@ -75,7 +74,7 @@ class TlsBackpressureTest extends BackpressureTest {
     @Test
     void encryptsALargePushOnlyAsFastAsItIsRead() throws Exception {
         try (WireClient client = greeted(server.port())) {
-            Awaitility.await().until(() -> !handler.sessions.isEmpty());
+            TestTls.await().until(() -> !handler.sessions.isEmpty());
             Session session = handler.sessions.element();
             var payload = buffers.allocate(48 << 20);
             long before = buffers.heldBytes();

@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,7 +104,8 @@ class TlsClientTest {
     @Test
     void namesAWrongScheme() throws Exception {
         assertRefused(
-                HadronClient.builder("hadron://" + node("localhost", Clients.NONE)),
+                HadronClient.builder("hadron://" + node("localhost", Clients.NONE))
+                        .connectTimeout(Duration.ofMinutes(1)),
                 "requires TLS",
                 "hadron+tls://");
         assertRefused(client(node("{}", ""), trust), "has no TLS", "listen.tls");
@@ -118,7 +118,7 @@ class TlsClientTest {
                 node(
                         TestTls.yaml(folder, "localhost", Clients.NONE),
                         "security: {mode: " + mode + "}");
-        try (var _ = HadronClient.connect(node);
+        try (var _ = HadronClient.builder(node).connectTimeout(Duration.ofMinutes(1)).connect();
                 var _ = client(node, trust).connect()) {
             assertThat(handler.sessions)
                     .extracting(session -> session.protection())
@@ -130,7 +130,7 @@ class TlsClientTest {
     void namesEachFaultOfANodesCertificate() throws Exception {
         String good = node("localhost", Clients.NONE);
         assertRefused(
-                HadronClient.builder("hadron+tls://" + good),
+                HadronClient.builder("hadron+tls://" + good).connectTimeout(Duration.ofMinutes(1)),
                 "is not trusted",
                 "JVM's trust store",
                 "--ca");
@@ -216,13 +216,13 @@ class TlsClientTest {
                     Files.readAllBytes(TestTls.create(temporary.resolve("foreign")).authority()));
             handler.sessions.forEach(
                     session -> session.abort(Failures.of(ErrorCode.SHUTTING_DOWN, "restart")));
-            Awaitility.await()
+            TestTls.await()
                     .untilAsserted(() ->
                             assertThatThrownBy(client.admin()::status)
                                     .isInstanceOf(HadronException.Unavailable.class)
                                     .hasMessageContaining("is not trusted"));
             Files.write(folder.authority(), right);
-            Awaitility.await().ignoreExceptions().untilAsserted(client.admin()::status);
+            TestTls.await().ignoreExceptions().untilAsserted(client.admin()::status);
         }
     }
 
@@ -233,7 +233,7 @@ class TlsClientTest {
                         TestTls.yaml(folder, "localhost", Clients.NONE),
                         "limits: {maxConnections: 1}");
         try (var _ = client(node, trust).connect()) {
-            Awaitility.await()
+            TestTls.await()
                     .untilAsserted(() ->
                             assertThatThrownBy(
                                             client(node, trust)

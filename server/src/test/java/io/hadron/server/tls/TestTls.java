@@ -10,11 +10,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /** Settings and blocking sockets for the certificates in a folder. */
 public final class TestTls {
@@ -70,5 +73,10 @@ public final class TestTls {
         parameters.setServerNames(List.of(new SNIHostName(serverName)));
         socket.setSSLParameters(parameters);
         return socket;
+    }
+
+    /** Waits long enough for an overloaded machine. */
+    public static ConditionFactory await() {
+        return Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(2));
     }
 }

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.cli.CliRun;
 import io.hadron.launch.Jvm;
 import io.hadron.launch.LocalPorts;
-import io.hadron.server.ServerMain;
+import io.hadron.launch.NodeCommand;
+import io.hadron.launch.NodeProcess;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.node.HadronNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -66,11 +68,12 @@ class SecurityGuideTest {
         } else if (line.matches("hadron server start --(config|data) \\S+ &")) {
             startNode(words[3], words[4]);
         } else if (line.startsWith("hadron server ")) {
-            runProcess(
-                    Jvm.command(
-                            Jvm.frugalFlags(),
-                            ServerMain.class,
-                            Arrays.copyOfRange(words, 2, words.length)));
+            NodeProcess command =
+                    NodeCommand.java(Jvm.frugalFlags(), Jvm.ownClasses())
+                            .clearSettings()
+                            .arguments(Arrays.copyOfRange(words, 2, words.length))
+                            .start("command");
+            assertThat(command.awaitExit(Duration.ofMinutes(2))).as(command.log()).isZero();
         } else if (line.startsWith("hadron ")) {
             CliRun run = shell().run(Arrays.copyOfRange(words, 1, words.length));
             String[] result = parts.length == 1 ? new String[] {""} : parts[1].split(": ", 2);
