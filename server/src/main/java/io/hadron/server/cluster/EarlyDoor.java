@@ -18,6 +18,7 @@ import io.hadron.proto.wire.JoinRequest;
 import io.hadron.proto.wire.JoinResponse;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.nodekey.NodeKey;
+import io.hadron.server.tls.OpenHandshakes;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -30,7 +31,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,7 +58,7 @@ final class EarlyDoor implements AutoCloseable {
     private final JoinProofs proofs;
     private final UUID cluster;
     private final Whereabouts whereabouts;
-    private final Semaphore guests = new Semaphore(MAX_GUESTS);
+    private final OpenHandshakes<Socket> guests = new OpenHandshakes<>(() -> MAX_GUESTS);
 
     private EarlyDoor(NodePorts ports, JoinProofs proofs, UUID cluster, Whereabouts whereabouts)
             throws IOException {
@@ -85,14 +85,16 @@ final class EarlyDoor implements AutoCloseable {
         while (!port.isClosed()) {
             try {
                 Socket guest = port.accept();
-                if (guests.tryAcquire()) {
+                Socket loser = guests.begin(host(guest), guest, System.nanoTime());
+                if (!guest.equals(loser)) {
                     Thread visit =
                             Thread.ofVirtual().name("early-guest").start(() -> receive(guest));
                     // Single bytes must not hold a place. The interrupt closes the socket.
                     CompletableFuture.delayedExecutor(VISIT_MS, TimeUnit.MILLISECONDS)
                             .execute(visit::interrupt);
-                } else {
-                    guest.close();
+                }
+                if (loser != null) {
+                    loser.close();
                 }
             } catch (IOException e) {
                 if (!port.isClosed()) {
@@ -119,8 +121,12 @@ final class EarlyDoor implements AutoCloseable {
         } catch (IOException | FrameException | RuntimeException e) {
             LOG.debug("a connection failed while the node starts", e);
         } finally {
-            guests.release();
+            guests.end(host(guest), guest);
         }
+    }
+
+    private static String host(Socket guest) {
+        return guest.getInetAddress().getHostAddress();
     }
 
     /**

@@ -14,6 +14,7 @@ import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.network.SocketSetup;
 import io.hadron.server.network.Transport;
+import io.hadron.server.tls.OpenHandshakes;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
@@ -71,6 +72,8 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private final Set<String> noted = new HashSet<>();
     private volatile Map<NodeId, PeerPlace> members = Map.of();
+    private final OpenHandshakes<PeerConnection> strangers =
+            new OpenHandshakes<>(() -> members.size() + MOST_STRANGERS);
     private @Nullable Channel listening;
     private volatile @Nullable PeerContext context;
     private volatile boolean closed;
@@ -254,21 +257,29 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
                     channel.close();
                     return;
                 }
-                if (dialed == null && open.size() >= 2 * members.size() + MOST_STRANGERS) {
-                    note(
-                            "there are more unidentified connections than the nodes of the cluster need");
-                    channel.close();
-                    return;
-                }
+
                 open.add(channel);
                 channel.closeFuture().addListener(gone -> open.remove(channel));
                 tls.prepare(channel, dialed != null);
-                channel.pipeline()
-                        .addLast(
-                                new PeerConnection(
-                                        channel, started, NettyPeerNetwork.this, dialed));
+                var connection =
+                        new PeerConnection(channel, started, NettyPeerNetwork.this, dialed);
+                channel.pipeline().addLast(connection);
+                if (dialed == null) {
+                    makeRoomFor(connection);
+                    channel.closeFuture()
+                            .addListener(gone -> strangers.end(connection.host(), connection));
+                }
             }
         };
+    }
+
+    private void makeRoomFor(PeerConnection connection) {
+        PeerConnection loser = strangers.begin(connection.host(), connection, System.nanoTime());
+        if (loser != null) {
+            loser.close(
+                    PeerConnection.End.CLOSED,
+                    "there are more unidentified connections than the nodes of the cluster need");
+        }
     }
 
     @Override
@@ -278,6 +289,7 @@ public final class NettyPeerNetwork implements PeerNetwork, PeerLink.Dialing, Pe
 
     @Override
     public void known(PeerConnection connection, PeerIdentity other) {
+        strangers.end(connection.host(), connection);
         PeerLink link = links.get(new NodeId(other.getNode()));
         if (link == null || closed) {
             connection.close(PeerConnection.End.CLOSED, "the node is not a member any more");

@@ -19,6 +19,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
     }
 
     private final Channel channel;
+    private final String host;
     private final PeerContext context;
     private final Owner owner;
     private final PeerHandshake handshake;
@@ -92,6 +94,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
 
     PeerConnection(Channel channel, PeerContext context, Owner owner, @Nullable NodeId dialed) {
         this.channel = channel;
+        this.host =
+                dialed == null && channel.remoteAddress() instanceof InetSocketAddress from
+                        ? from.getHostString()
+                        : "";
         this.context = context;
         this.owner = owner;
         this.dialed = dialed;
@@ -103,6 +109,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerF
                         channel,
                         context.config().outbound().bytes(),
                         () -> close(End.OVERFLOW, "the node does not read fast enough"));
+    }
+
+    /** The other side's address; empty if this node has dialed. */
+    String host() {
+        return host;
     }
 
     PeerOutbox outbox() {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * limit, the address with the most handshakes makes room, so one machine cannot lock others out.
  * Any thread.
  */
-final class OpenHandshakes<T> {
+public final class OpenHandshakes<T> {
+    /** The limit of a port for clients. */
     static final int LIMIT = 512;
 
     /**
@@ -24,12 +26,17 @@ final class OpenHandshakes<T> {
     /** The start times of the handshakes of each address, oldest first. */
     private final Map<String, SequencedMap<T, Long>> byAddress = new LinkedHashMap<>();
 
+    private final IntSupplier limit;
     private int count;
 
+    public OpenHandshakes(IntSupplier limit) {
+        this.limit = limit;
+    }
+
     /** Adds a handshake. Returns the one that must end, which may be the new one; null = none. */
-    synchronized @Nullable T begin(String address, T handshake, long nowNanos) {
+    public synchronized @Nullable T begin(String address, T handshake, long nowNanos) {
         T loser = null;
-        if (count == LIMIT) {
+        if (count >= limit.getAsInt()) {
             var busiest =
                     Collections.max(
                             byAddress.entrySet(),
@@ -48,7 +55,7 @@ final class OpenHandshakes<T> {
         return loser;
     }
 
-    synchronized void end(String address, T handshake) {
+    public synchronized void end(String address, T handshake) {
         var own = byAddress.get(address);
         if (own != null && own.remove(handshake) != null) {
             count--;

@@ -34,7 +34,7 @@ public final class PortTls {
     private final Map<String, Supplier<CompletableFuture<Offer>>> byServerName;
     private final Duration timeout;
     private final boolean required;
-    private final OpenHandshakes<Channel> open = new OpenHandshakes<>();
+    private final OpenHandshakes<Channel> open = new OpenHandshakes<>(() -> OpenHandshakes.LIMIT);
     private final AtomicLong failures = new AtomicLong();
     private volatile long loggedNanos = System.nanoTime() - LOG_GAP_NANOS;
 

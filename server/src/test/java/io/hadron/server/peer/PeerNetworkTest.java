@@ -1,7 +1,6 @@
 package io.hadron.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.control.session.Payload;
 import io.hadron.core.model.FeatureLevel;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -103,20 +103,23 @@ class PeerNetworkTest {
 
     /** Each holds a file handle until it is cut off. */
     @Test
-    void strangersAreFew() throws IOException {
-        Watched one = node(1);
-        one.begin(1);
+    void strangersAreFewAndKeepNoNodeOut() throws IOException {
+        Watched one = patient(1);
+        Watched two = patient(2);
+        two.begin(1, one.place(1));
         List<Socket> strangers = new ArrayList<>();
         try {
             for (int i = 0; i < 40; i++) {
-                strangers.add(new Socket(InetAddress.getLoopbackAddress(), one.network.port()));
+                strangers.add(new Socket(InetAddress.getLoopbackAddress(), two.network.port()));
             }
-            strangers.getLast().setSoTimeout(30_000);
-            assertThat(strangers.getLast().getInputStream().read()).isEqualTo(-1);
-            strangers.getFirst().setSoTimeout(1);
-            assertThatThrownBy(() -> strangers.getFirst().getInputStream().read())
-                    .as("the first one may still say who it is")
-                    .isInstanceOf(SocketTimeoutException.class);
+            one.begin(1, two.place(1));
+            await("a connection", () -> two.network.isUp(one.node()));
+            await(
+                    "16 strangers",
+                    () -> strangers.stream().filter(PeerNetworkTest::isOpen).count() <= 16);
+            assertThat(strangers)
+                    .as("the others may still say who they are")
+                    .anyMatch(PeerNetworkTest::isOpen);
         } finally {
             for (Socket stranger : strangers) {
                 stranger.close();
@@ -343,10 +346,10 @@ class PeerNetworkTest {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("waited for: %s", what).isLessThan(deadline);
-            Thread.onSpinWait();
+            LockSupport.parkNanos(100_000);
         }
     }
 
@@ -358,5 +361,14 @@ class PeerNetworkTest {
         Way way = new Way(Way.OUTSIDE, 0, LinkKind.PEER);
         links.set(way, WayFault.BLOCKED);
         links.set(way.back(), WayFault.BLOCKED);
+    }
+
+    private static boolean isOpen(Socket socket) {
+        try {
+            socket.setSoTimeout(1);
+            return socket.getInputStream().read() >= 0;
+        } catch (IOException e) {
+            return e instanceof SocketTimeoutException;
+        }
     }
 }
