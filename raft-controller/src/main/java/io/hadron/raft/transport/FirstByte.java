@@ -4,13 +4,15 @@ import io.hadron.core.model.SecurityMode;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelDuplexHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelPromise;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FirstByte extends ChannelDuplexHandler {
     private static final int TLS_HANDSHAKE = 0x16;
+    private static final long HANDSHAKE_SECONDS = 10;
 
     private record Write(Object message, ChannelPromise promise) {}
 
@@ -28,6 +31,8 @@ final class FirstByte extends ChannelDuplexHandler {
 
     /** Bytes that wait for the TLS context. Reading is paused meanwhile. */
     private final Queue<ByteBuf> early = new ArrayDeque<>();
+
+    private @Nullable Future<?> timer;
 
     FirstByte(SilentConnections port, @Nullable RatisTls tls) {
         this.port = port;
@@ -78,20 +83,13 @@ final class FirstByte extends ChannelDuplexHandler {
     public void channelReadComplete(ChannelHandlerContext ctx) {}
 
     private void addTls(ChannelHandlerContext ctx, SslContext context) {
-        SslHandler handler = context.newHandler(ctx.alloc(), RatisTls.HANDSHAKES);
-        ctx.pipeline().addFirst(handler);
-        var _ =
-                handler.handshakeFuture()
-                        .addListener(done -> {
-                            if (done.isSuccess()) {
-                                ctx.pipeline().remove(this);
-                            } else if (done.cause() instanceof SSLException) {
-                                port.refuse(
-                                        ctx.channel(),
-                                        "its TLS handshake has failed. If it is a node, compare cluster.secret"
-                                                + " and cluster.otherSecret on both nodes");
-                            }
-                        });
+        ctx.pipeline()
+                .addFirst(
+                        new WorkerHandshake(
+                                ctx.channel(),
+                                context.newHandler(ctx.alloc()),
+                                RatisTls.HANDSHAKES));
+        timer = ctx.executor().schedule(() -> ctx.close(), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
         List<ByteBuf> received = List.copyOf(early);
         early.clear();
         received.forEach(ctx.pipeline()::fireChannelRead);
@@ -99,9 +97,21 @@ final class FirstByte extends ChannelDuplexHandler {
         ctx.channel().config().setAutoRead(true);
     }
 
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+            ctx.pipeline().remove(this);
+        } else {
+            ctx.fireUserEventTriggered(event);
+        }
+    }
+
     /** Also called when the connection is closed: then the writes fail. */
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
         port.forget(ctx.channel());
         early.forEach(ByteBuf::release);
         early.clear();
@@ -115,6 +125,13 @@ final class FirstByte extends ChannelDuplexHandler {
     /** Not passed on: gRPC would wait for its goodbye to be written. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        var _ = ctx.close();
+        if (cause.getCause() instanceof SSLException) {
+            port.refuse(
+                    ctx.channel(),
+                    "its TLS handshake has failed. If it is a node, compare cluster.secret"
+                            + " and cluster.otherSecret on both nodes");
+        } else {
+            var _ = ctx.close();
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.hadron.server.nodekey.KeyMismatchException;
 import io.hadron.server.nodekey.NodeKey;
 import io.hadron.server.nodekey.NodeTls;
 import io.hadron.server.tls.PacedWrites;
+import io.hadron.server.tls.WorkerHandshake;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -46,7 +47,8 @@ final class PeerTls {
         if (!dialed) {
             channel.pipeline().addFirst(new FirstByte());
         } else if (dialing != null) {
-            encrypt(channel, dialing.client());
+            channel.pipeline()
+                    .addFirst(handler(channel, dialing.client()), new PacedWrites(channel));
         }
     }
 
@@ -70,12 +72,12 @@ final class PeerTls {
                 : mismatch.getMessage();
     }
 
-    private static void encrypt(Channel channel, SslContext context) {
+    private static SslHandler handler(Channel channel, SslContext context) {
         SslHandler handler = context.newHandler(channel.alloc(), HANDSHAKES);
         handler.setHandshakeTimeoutMillis(0); // PeerConnection limits the whole handshake
         // The default would delay the report of a node that has stopped reading by three seconds.
         handler.setCloseNotifyFlushTimeoutMillis(1);
-        channel.pipeline().addFirst(handler, new PacedWrites(channel));
+        return handler;
     }
 
     /** Chooses between TLS and plain for an accepted connection, then removes itself. */
@@ -110,7 +112,11 @@ final class PeerTls {
         }
 
         private void begin(Channel channel, NodeTls tls) {
-            encrypt(channel, tls.server());
+            SslHandler handler = handler(channel, tls.server());
+            channel.pipeline()
+                    .addFirst(
+                            new WorkerHandshake(channel, handler, HANDSHAKES),
+                            new PacedWrites(channel));
             List<ByteBuf> received = List.copyOf(early);
             early.clear();
             channel.pipeline().remove(this);

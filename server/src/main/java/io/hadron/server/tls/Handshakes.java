@@ -4,35 +4,24 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs the slow steps of handshakes on at most half of the processors, away from the event loops.
- */
-public final class Handshakes {
+/** Runs the handshakes of clients on at most half of the processors, away from the event loops. */
+final class Handshakes {
     private static final int MAX_WAITING = 4096;
     private static final long CLOSE_MS = 500;
     private static final Executor WORKERS = workers();
 
     private Handshakes() {}
 
-    /** Makes the handler of one connection. A zero timeout leaves the time limit to the caller. */
-    public static SslHandler handler(SslContext context, Channel channel, Duration timeout) {
-        Executor whileOpen =
-                step ->
-                        WORKERS.execute(() -> {
-                            if (channel.isOpen()) {
-                                step.run();
-                            }
-                        });
-        SslHandler handler = context.newHandler(channel.alloc(), whileOpen);
-        handler.setHandshakeTimeoutMillis(timeout.toMillis());
+    /** Makes the handler of one connection. */
+    static WorkerHandshake handler(SslContext context, Channel channel) {
+        SslHandler handler = context.newHandler(channel.alloc());
         handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MS);
-        return handler;
+        return new WorkerHandshake(channel, handler, WORKERS);
     }
 
     private static Executor workers() {

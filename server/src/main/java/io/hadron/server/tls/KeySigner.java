@@ -11,8 +11,8 @@ import java.util.Map;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Signs handshakes for BoringSSL. Given the key itself, it would sign on the event loop, which
- * takes milliseconds with RSA.
+ * Signs handshakes for BoringSSL. Given the key itself, it would also sign with SHA-1 for a client
+ * that asks for it.
  */
 final class KeySigner implements OpenSslPrivateKeyMethod {
     private static final Map<Integer, String> ALGORITHMS =

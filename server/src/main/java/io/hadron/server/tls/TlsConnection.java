@@ -5,7 +5,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.AbstractSniHandler;
@@ -22,7 +21,6 @@ import java.nio.channels.ClosedChannelException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Objects;
@@ -37,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * Leads the handshake of an accepted connection. No byte passes to or from the protocol until the
  * other side was checked. One event loop.
  *
- * <pre>socket, SocketSide, ServerName (then SslHandler, PacedWrites), TlsConnection, the protocol
- * </pre>
+ * <pre>socket, SocketSide, ServerName, TlsConnection, the protocol</pre>
+ *
+ * <p>ServerName gives way to WorkerHandshake, and that to SslHandler and PacedWrites.
  */
 final class TlsConnection extends ChannelDuplexHandler {
     private static final int CLIENT_HELLO_BYTES = 32 << 10;
@@ -187,13 +186,6 @@ final class TlsConnection extends ChannelDuplexHandler {
         ctx.fireChannelInactive();
     }
 
-    @Override
-    public void handlerRemoved(ChannelHandlerContext ctx) {
-        if (stage == Stage.FAILED) {
-            ctx.pipeline().addLast(new LateFailures());
-        }
-    }
-
     private void fail(String reason) {
         if (stage == Stage.HANDSHAKE) {
             stage = Stage.FAILED;
@@ -223,19 +215,11 @@ final class TlsConnection extends ChannelDuplexHandler {
                             .matches(".*(_ALERT_|Received fatal alert).*") ->
                     "the other side gave up, most likely over this node's certificate: "
                             + e.getMessage();
+            case SSLException e
+                    when String.valueOf(e.getMessage()).contains("PEER_DID_NOT_RETURN") ->
+                    "the client showed no certificate from an accepted authority";
             default -> failure.getCause() == null ? failure.toString() : reason(failure.getCause());
         };
-    }
-
-    /**
-     * A step on a worker can fail after the connection has closed. Netty would log each with a
-     * stack trace.
-     */
-    private static final class LateFailures extends ChannelInboundHandlerAdapter {
-        @Override
-        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            // The handshake was counted and logged already.
-        }
     }
 
     /** Chooses the offer by the server name in the ClientHello. */
@@ -270,11 +254,7 @@ final class TlsConnection extends ChannelDuplexHandler {
                 fail(reason(chosen.cause()));
             } else if (stage == Stage.HANDSHAKE && channel.isActive()) {
                 offer = chosen.getNow();
-                ctx.pipeline()
-                        .replace(
-                                this,
-                                null,
-                                Handshakes.handler(offer.context(), channel, Duration.ZERO));
+                ctx.pipeline().replace(this, null, Handshakes.handler(offer.context(), channel));
             }
         }
     }

@@ -9,31 +9,32 @@ import io.hadron.proto.tls.TlsVersions;
 import io.hadron.server.certs.CertificateFolder;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.TlsConfig.Clients;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.PrivateKey;
 import java.security.SecureRandom;
-import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,40 +94,21 @@ class PortTlsTest {
     }
 
     @Test
-    void signsAwayFromTheEventLoop() throws Exception {
-        TlsMaterial own =
-                TlsFiles.read(
-                                folder.nodeCertificate("localhost"),
-                                folder.nodeKey("localhost"),
-                                null)
-                        .parse();
-        Set<String> threads = ConcurrentHashMap.newKeySet();
-        PrivateKey watched =
-                (PrivateKey)
-                        Proxy.newProxyInstance(
-                                getClass().getClassLoader(),
-                                new Class<?>[] {ECPrivateKey.class},
-                                (_, method, arguments) -> {
-                                    threads.add(Thread.currentThread().getName());
-                                    return method.invoke(own.key(), arguments);
-                                });
-        Offer offer =
-                ClientOffers.of(
-                        new TlsMaterial(own.chain(), watched, List.of()),
-                        Clients.NONE,
-                        SslProvider.OPENSSL,
-                        () -> now);
-        try (LabelPort port =
-                new LabelPort(
-                        new PortTls(
-                                ConfigLoader.parse("test", LabelPort.PATIENT),
-                                null,
-                                Map.of(
-                                        "localhost",
-                                        () -> CompletableFuture.completedFuture(offer))))) {
-            assertThat(port.ask(TestTls.trusting(folder))).isEqualTo("is TLS");
-        }
-        assertThat(threads).isNotEmpty().allMatch(name -> name.startsWith("hadron-tls"));
+    void aBusyWorkerDelaysTheHandshakeButNotTheEventLoop() throws Exception {
+        SslContext context = served(SslProvider.OPENSSL, Clients.NONE).offer().context();
+        Queue<Runnable> worker = new ArrayDeque<>();
+        EmbeddedChannel channel = new EmbeddedChannel();
+        SslHandler tls = context.newHandler(channel.alloc());
+        channel.pipeline().addLast(new WorkerHandshake(channel, tls, worker::add));
+        channel.writeInbound(Unpooled.wrappedBuffer(clientHello(1)));
+        assertThat(tls.engine().getHandshakeStatus()).isEqualTo(HandshakeStatus.NOT_HANDSHAKING);
+
+        worker.remove().run();
+        assertThat(tls.engine().getHandshakeStatus()).isEqualTo(HandshakeStatus.NEED_UNWRAP);
+        channel.runPendingTasks();
+        assertThat(worker).isEmpty();
+        assertThat(channel.finishAndReleaseAll()).as("the node has answered").isTrue();
+        assertThat(ReferenceCountUtil.refCnt(tls.engine())).isZero();
     }
 
     @Test
@@ -153,20 +135,20 @@ class PortTlsTest {
                 stalled.add(TestTls.plain(port.port));
                 stalled.getLast().getOutputStream().write(TlsVersions.HANDSHAKE_RECORD);
             }
-            Awaitility.await().until(() -> port.tls.failedHandshakes() == 10);
+            TestTls.await().until(() -> port.tls.failedHandshakes() == 10);
             assertThat(port.tls.openHandshakes()).isEqualTo(OpenHandshakes.LIMIT);
             assertThat(port.memory.metric().usedDirectMemory()).isLessThan(1 << 20);
             for (Socket socket : stalled) {
                 socket.close();
             }
-            Awaitility.await().until(() -> port.tls.openHandshakes() == 0);
+            TestTls.await().until(() -> port.tls.openHandshakes() == 0);
             assertThat(port.ask(TestTls.trusting(folder))).isEqualTo("is TLS");
         }
     }
 
     @Test
     void theBusiestAddressMakesRoom() {
-        OpenHandshakes<Integer> open = new OpenHandshakes<>();
+        OpenHandshakes<Integer> open = new OpenHandshakes<>(() -> OpenHandshakes.LIMIT);
         for (int i = 0; i < OpenHandshakes.LIMIT; i++) {
             assertThat(open.begin(i == 0 ? "slow" : "busy", i, 0)).isNull();
         }
@@ -186,7 +168,7 @@ class PortTlsTest {
                 plain.getOutputStream().write(begun, 0, length);
                 // The only event loop has read those bytes when it has served another connection.
                 port.ask(TestTls.trusting(folder));
-                Awaitility.await().until(() -> port.memory.metric().usedDirectMemory() < 64 << 10);
+                TestTls.await().until(() -> port.memory.metric().usedDirectMemory() < 64 << 10);
             }
         }
     }
@@ -220,7 +202,7 @@ class PortTlsTest {
                 }
             }
             assertThat(port.ask(TestTls.trusting(folder))).isEqualTo("is TLS");
-            Awaitility.await()
+            TestTls.await()
                     .untilAsserted(() -> {
                         assertThat(port.tls.failedHandshakes()).isEqualTo(rounds);
                         assertThat(port.tls.openHandshakes()).isZero();
@@ -243,5 +225,16 @@ class PortTlsTest {
         ByteBuffer out = ByteBuffer.allocate(32 << 10);
         engine.wrap(ByteBuffer.allocate(0), out);
         return Arrays.copyOf(out.array(), out.position());
+    }
+
+    @Test
+    void aProbeThatClosesAfterTheHandshakeIsNoFailure() throws Exception {
+        try (LabelPort port = new LabelPort(served(SslProvider.OPENSSL, Clients.NONE));
+                Socket plain = TestTls.plain(port.port)) {
+            TestTls.over(plain, TestTls.trusting(folder), "localhost").startHandshake();
+            plain.shutdownOutput();
+            TestTls.await().until(() -> port.tls.openHandshakes() == 0);
+            assertThat(port.tls.failedHandshakes()).isZero();
+        }
     }
 }
