@@ -69,12 +69,35 @@ final class DevCommand implements Callable<Integer> {
             System.err.println("error: --nodes must be 1 to " + DevLayout.MAX_NODES);
             return ServerMain.USAGE;
         }
-        return nodes == 1 ? node() : cluster();
+        Path folder = orElse(nodes == 1 ? ".hadron/dev" : ".hadron/dev-cluster").toAbsolutePath();
+        DevSecurity security = null;
+        if (secure) {
+            try {
+                security =
+                        DevSecurity.prepare(
+                                folder,
+                                nodes == 1 ? folder : DevLayout.firstNode(folder),
+                                System.getenv());
+            } catch (IllegalArgumentException e) {
+                System.err.println("error: " + e.getMessage());
+                return ServerMain.USAGE;
+            } catch (IOException e) {
+                System.err.println(
+                        "error: the folder for keys, "
+                                + DevSecurity.folder(folder)
+                                + ", cannot be used: "
+                                + e);
+                System.err.println(
+                        "Delete it if it is damaged, or give --data a directory whose parent may be written.");
+                return ServerMain.FAILED;
+            }
+        }
+        return nodes == 1 ? node(folder, security) : cluster(folder, security);
     }
 
-    private int node() throws InterruptedException {
+    private int node(Path folder, @Nullable DevSecurity security) throws InterruptedException {
         Map<String, String> settings = new HashMap<>(ConfigLoader.ownVariables(System.getenv()));
-        settings.put("HADRON_NODE_DATA", orElse(".hadron/dev").toAbsolutePath().toString());
+        settings.put("HADRON_NODE_DATA", folder.toString());
         settings.put("HADRON_LISTEN_PORT", Integer.toString(port));
         settings.put("HADRON_ADMIN_PORT", Integer.toString(httpPort));
         // With a secret, other nodes may join and later look for this node at the same address.
@@ -89,13 +112,7 @@ final class DevCommand implements Callable<Integer> {
         while (after != null && !Files.exists(after)) {
             TimeUnit.MILLISECONDS.sleep(5);
         }
-        Path folder = orElse(".hadron/dev");
-        DevSecurity security;
-        try {
-            security = security(folder, folder);
-        } catch (IOException | IllegalArgumentException e) {
-            return unusableData(folder, e);
-        }
+
         if (security != null) {
             settings.putAll(security.settings());
         }
@@ -105,26 +122,25 @@ final class DevCommand implements Callable<Integer> {
                 config -> ServerMain.serve(config, begun, security));
     }
 
-    private int cluster() throws InterruptedException, IOException {
+    private int cluster(Path folder, @Nullable DevSecurity security)
+            throws InterruptedException, IOException {
         DevLayout layout;
-        DevSecurity security;
         try {
             layout =
                     DevLayout.open(
-                            orElse(".hadron/dev-cluster").toAbsolutePath(), nodes, port, httpPort);
-            security = security(layout.data(), layout.places().getFirst().data());
+                            folder,
+                            nodes,
+                            port,
+                            httpPort,
+                            security == null ? null : security.clusterSecret());
         } catch (IllegalArgumentException e) {
             System.err.println("error: " + e.getMessage());
             return ServerMain.USAGE;
         } catch (IOException e) {
-            return unusableData(orElse(".hadron/dev-cluster"), e);
+            return unusableData(folder, e);
         }
         ServerMain.STOP.disarm();
         return new DevCluster(layout, security).run();
-    }
-
-    private @Nullable DevSecurity security(Path folder, Path firstNode) throws IOException {
-        return secure ? DevSecurity.prepare(folder, firstNode, System.getenv()) : null;
     }
 
     private static int unusableData(Path folder, Exception cause) {

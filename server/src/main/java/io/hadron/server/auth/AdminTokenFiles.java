@@ -35,11 +35,16 @@ public record AdminTokenFiles(Path data) {
      * it.
      */
     public String offer() throws IOException {
+        return offer(AccessTokens.draw());
+    }
+
+    /** As {@link #offer()}, with a given token. */
+    public String offer(String token) throws IOException {
         String earlier = read(offered());
         if (earlier != null) {
             return earlier;
         }
-        String token = AccessTokens.draw();
+
         Path draft = Files.createTempFile(data, "admin-token", ".draft"); // mode 0600
         try {
             Files.writeString(

@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * pair.
  */
 public final class CertificateFolder {
-    /** The folder that {@code server dev --secure} makes in its data directory, before the node. */
-    public static final String OF_DEV_NODE = "dev-certs";
 
     private static final Duration YEAR = Duration.ofDays(365);
     private static final int SECRET_BYTES = 32;

@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directories, ports and shared secret of a development cluster. They are saved in the data
@@ -58,6 +59,13 @@ public final class DevLayout {
      * @throws IllegalArgumentException if the directory holds a larger cluster
      */
     public static DevLayout open(Path data, int nodes, int port, int httpPort) throws IOException {
+        return open(data, nodes, port, httpPort, null);
+    }
+
+    /** As {@link #open(Path, int, int, int)}. A given secret is used, but not saved. */
+    public static DevLayout open(
+            Path data, int nodes, int port, int httpPort, @Nullable String secret)
+            throws IOException {
         Files.createDirectories(data);
         Path file = data.resolve(FILE);
         Properties kept = new Properties();
@@ -78,9 +86,19 @@ public final class DevLayout {
             layout.place(i, port == 0 ? 0 : port + i, httpPort == 0 ? 0 : httpPort + i);
         }
         kept.setProperty("nodes", Integer.toString(nodes));
-        kept.putIfAbsent("secret", layout.newSecret());
+        if (secret == null) {
+            kept.putIfAbsent("secret", layout.newSecret());
+        }
         layout.write(file);
+        if (secret != null) {
+            kept.setProperty("secret", secret);
+        }
         return layout;
+    }
+
+    /** The data directory of a cluster's first node. */
+    public static Path firstNode(Path data) {
+        return data.resolve("node-1");
     }
 
     /** A saved number, or 0 if it is missing or invalid. */

@@ -9,7 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 
-/** The certificate and the token of {@code server dev --secure}. Each start reuses them. */
+/**
+ * The keys and the token of {@code server dev --secure}. They lie beside the data directory, so
+ * that a copy of the data holds no secret. Each start reuses them.
+ */
 public final class DevSecurity {
     private static final String HOSTS = "localhost,127.0.0.1,::1";
     private static final long POLL_MS = 20;
@@ -19,10 +22,19 @@ public final class DevSecurity {
     private final CertificateFolder certificates;
     private final AdminTokenFiles tokens;
 
-    private DevSecurity(Path data, Path firstNode) {
+    private final Path keptToken;
+    private final boolean firstStart;
 
-        this.certificates = new CertificateFolder(data.resolve(CertificateFolder.OF_DEV_NODE));
+    private DevSecurity(Path secrets, Path firstNode) {
+        this.certificates = new CertificateFolder(secrets);
         this.tokens = new AdminTokenFiles(firstNode);
+        this.keptToken = secrets.resolve("admin-token");
+        this.firstStart = Files.notExists(firstNode.resolve("node.properties"));
+    }
+
+    /** Returns the folder for the secrets of a data directory. */
+    public static Path folder(Path data) {
+        return Path.of(data.toAbsolutePath().normalize() + "-secrets");
     }
 
     /**
@@ -33,19 +45,18 @@ public final class DevSecurity {
      */
     public static DevSecurity prepare(Path data, Path firstNode, Map<String, String> environment)
             throws IOException {
-        DevSecurity security = new DevSecurity(data, firstNode);
+        DevSecurity security = new DevSecurity(folder(data), firstNode);
         String host = environment.getOrDefault("HADRON_LISTEN_ADVERTISED_HOST", "").strip();
         if (host.isEmpty()) {
             host = environment.getOrDefault("HADRON_LISTEN_HOST", "").strip();
         }
         boolean further = !List.of("", "0.0.0.0", "::").contains(host);
         security.certificates.create(List.of(further ? HOSTS + "," + host : HOSTS), List.of());
-        // The node registers the old token again, or deletes it if it was revoked.
-        AdminTokenFiles tokens = security.tokens;
-        if (Files.exists(tokens.registered()) && !Files.exists(tokens.offered())) {
-            Files.move(tokens.registered(), tokens.offered(), StandardCopyOption.ATOMIC_MOVE);
-        }
         return security;
+    }
+
+    public String clusterSecret() throws IOException {
+        return Files.readString(certificates.secret()).strip();
     }
 
     /** Returns the variables of each node. */
@@ -67,21 +78,44 @@ public final class DevSecurity {
     }
 
     private String awaitToken() throws IOException, InterruptedException {
-        for (long waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
-            boolean offered = Files.exists(tokens.offered());
-            String token = AdminTokenFiles.read(offered ? tokens.offered() : tokens.registered());
-            if (token != null && !offered) {
-                return token;
-            }
-            if (token == null && offered == Files.exists(tokens.offered())) {
-                tokens.offer();
-            }
+        boolean accepted = collect() && firstStart;
+        String kept = AdminTokenFiles.read(keptToken);
+        if (!accepted && kept != null) {
+            // The node refuses it if it was revoked.
+            tokens.offer(kept);
+            accepted = collect();
+        }
+        if (!accepted) {
+            tokens.offer();
+            accepted = collect();
+        }
+        if (!accepted) {
+            throw new IOException("the node has refused the token admin");
+        }
+        System.err.println("The token admin was moved to " + keptToken + ".");
+        return Files.readString(keptToken).strip();
+    }
+
+    /**
+     * Waits for the node's verdict on an offer. Returns true if there was a token to move out of
+     * the data directory.
+     */
+    private boolean collect() throws IOException, InterruptedException {
+        for (long waitedMs = 0;
+                AdminTokenFiles.read(tokens.offered()) != null;
+                waitedMs += POLL_MS) {
             if (waitedMs == NOTICE_MS) {
                 System.err.println("Waiting for the node to register the token admin.");
+            } else if (waitedMs == PATIENCE_MS) {
+                throw new IOException("the node did not register " + tokens.offered());
             }
             Thread.sleep(POLL_MS);
         }
-        throw new IOException("the node did not register " + tokens.offered());
+        if (AdminTokenFiles.read(tokens.registered()) == null) {
+            return false;
+        }
+        Files.move(tokens.registered(), keptToken, StandardCopyOption.REPLACE_EXISTING);
+        return true;
     }
 
     private static String export(String name, String value) {

@@ -2,7 +2,6 @@ package io.hadron.server.node;
 
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
-import io.hadron.server.certs.CertificateFolder;
 import io.hadron.storage.DurableFile;
 import java.io.IOException;
 import java.io.StringReader;
@@ -122,9 +121,7 @@ record NodeIdentity(UUID cluster, int node, String name, @Nullable First first) 
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(data)) {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();
-                if (!name.matches(LEFT_BY_SYSTEMS)
-                        && !name.equals(LibraryFolder.NAME)
-                        && !name.equals(CertificateFolder.OF_DEV_NODE)) {
+                if (!name.matches(LEFT_BY_SYSTEMS) && !name.equals(LibraryFolder.NAME)) {
                     return false;
                 }
             }
