@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -57,6 +58,7 @@ public final class Search implements AutoCloseable {
     private final JoinClient client;
     private final SecurityFit fit;
     private final Set<String> told = ConcurrentHashMap.newKeySet();
+    private final Set<String> otherKeys = new ConcurrentSkipListSet<>();
     private @Nullable EarlyDoor door;
     private @Nullable Thread loop;
 
@@ -93,6 +95,11 @@ public final class Search implements AutoCloseable {
     /** Judges the security mode of this node by all answers so far. */
     public SecurityFit fit() {
         return fit;
+    }
+
+    /** The addresses at which a node with another node key has answered. */
+    public List<String> otherKeys() {
+        return List.copyOf(otherKeys);
     }
 
     /** Asks repeatedly, until this search is closed. */
@@ -168,7 +175,7 @@ public final class Search implements AutoCloseable {
                         target);
             }
         } catch (KeyMismatchException e) {
-            if (told.add("key of " + target)) {
+            if (otherKeys.add(target.toString())) {
                 LOG.warn("no connection with {}: {}", target, e.getMessage());
             }
         } catch (IOException e) {

@@ -6,9 +6,12 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerListener;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.raft.ControllerStartException;
 import io.hadron.raft.controller.ForcedController;
 import io.hadron.raft.controller.ForcedController.Others;
+import io.hadron.server.cluster.Search;
+import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.cluster.Whereabouts;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.network.NodePorts;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recovers the cluster controller after the permanent loss of most of its voters: the metadata of
@@ -78,6 +82,7 @@ public final class ControllerRecovery {
                         ControllerStart.settings(config, ports, identity, store.storeId()),
                         ControllerStart.openMetadata(data.resolve("metadata")),
                         check)) {
+            checkSettings(config, controller.metadata(), identity.self(), check.search());
             Whereabouts others = check.whereabouts();
             if (others != null) {
                 // A node that has moved is not lost.
@@ -96,6 +101,38 @@ public final class ControllerRecovery {
                     ? refusal
                     : new NodeStartException(
                             String.valueOf(e.getMessage()), ControllerStart.advice(e.reason()));
+        }
+    }
+
+    /**
+     * Running nodes refuse a wrong mode or secret. They would count as lost, and the cluster would
+     * split.
+     */
+    private static void checkSettings(
+            ServerConfig config, MetadataView known, NodeId self, @Nullable Search search)
+            throws NodeStartException, InterruptedException {
+        String advice =
+                "Nothing was done. Run the command with the node's own configuration and variables.";
+        SecurityMode last = SecurityFit.registered(known, self);
+        if (!config.security().mode().dialsTls()) {
+            if (last.dialsTls()) {
+                throw new NodeStartException(
+                        "security.mode is open, but this node last ran in " + last.word(), advice);
+            }
+            return;
+        }
+        if (config.cluster().secret().isEmpty() && known.nodes().size() > 1) {
+            throw new NodeStartException(
+                    "cluster.secret is not set, so no other node would answer", advice);
+        }
+        if (search != null) {
+            var _ = search.ask(); // the first handshakes of a process may have been too slow
+            if (!search.otherKeys().isEmpty()) {
+                throw new NodeStartException(
+                        "a node with another cluster.secret runs at "
+                                + String.join(", ", search.otherKeys()),
+                        advice + " If that node belongs to another cluster, stop it meanwhile.");
+            }
         }
     }
 

@@ -3,17 +3,22 @@ package io.hadron.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.ClientBuilder;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.SecurityStatus;
 import io.hadron.launch.LocalPorts;
 import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.config.ServerConfig;
+import io.hadron.server.tls.TestTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +71,9 @@ class SecurityModesTest {
         assertRefused(4, "required", "c".repeat(32), "the node keys differ");
         assertRefused(2, "mixed", SECRET, "secure --undo");
 
+        assertNoRecovery("open", SECRET, "last ran in required");
+        assertNoRecovery("required", "c".repeat(32), "another cluster.secret");
+
         SecurityStatus.Node down = ask(Admin::undoSecured).nodes().getLast();
         assertThat(down.silence()).isNotEmpty();
         assertThat(down.mode()).isEqualTo("required");
@@ -74,7 +82,7 @@ class SecurityModesTest {
     }
 
     private void showsTheCallersOfAnotherNode() throws Exception {
-        try (HadronClient stranger = HadronClient.connect(url(2))) {
+        try (HadronClient stranger = client(2).connect()) {
             token = stranger.admin().access().createToken("first", List.of("admin")).secret();
             Waiting.until(
                     "the status",
@@ -96,7 +104,7 @@ class SecurityModesTest {
     private void onlyAdminsSeeNames() {
         String viewer =
                 ask(admin -> admin.access().createToken("look", List.of("viewer")).secret());
-        try (HadronClient client = HadronClient.builder(url(1)).token(viewer).connect()) {
+        try (HadronClient client = client(1).token(viewer).connect()) {
             SecurityStatus status = client.admin().security();
             assertThat(status.secured()).isFalse();
             assertThat(status.anonymous()).isEmpty();
@@ -117,6 +125,20 @@ class SecurityModesTest {
         if (running != null) {
             running.close();
         }
+        nodes.put(node, HadronNode.start(config(node, mode, secrets), "test"));
+    }
+
+    private void assertNoRecovery(String mode, String secret, String words) {
+        TestTls.await()
+                .pollInSameThread()
+                .untilAsserted(() ->
+                        assertThatThrownBy(() ->
+                                        ControllerRecovery.run(
+                                                config(2, mode, secret), Set.of(), ""))
+                                .hasMessageContaining(words));
+    }
+
+    private ServerConfig config(int node, String mode, String secrets) {
         String yaml =
                 """
                 node: {data: '%s'}
@@ -134,17 +156,18 @@ class SecurityModesTest {
                                 node == 1 ? "" : "127.0.0.1:" + port("listen", 1),
                                 port("listen", node),
                                 port("controller", node));
-        nodes.put(node, HadronNode.start(ConfigLoader.parse("test", yaml), "test"));
+        return ConfigLoader.parse("test", yaml);
     }
 
     private <T> T ask(Function<Admin, T> question) {
-        try (HadronClient client = HadronClient.builder(url(1)).token(token).connect()) {
+        try (HadronClient client = client(1).token(token).connect()) {
             return question.apply(client.admin());
         }
     }
 
-    private String url(int node) {
-        return "hadron://127.0.0.1:" + port("listen", node);
+    private ClientBuilder client(int node) {
+        return HadronClient.builder("hadron://127.0.0.1:" + port("listen", node))
+                .connectTimeout(Duration.ofMinutes(1));
     }
 
     private int port(String section, int node) {
