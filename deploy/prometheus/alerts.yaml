@@ -119,3 +119,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot use the new files of {{ $labels.section }}. Read its log before a restart."
+
+      - alert: HadronAccessStale
+        expr: hadron_auth_stale_seconds > 60
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} misses revocations, and stops serving after security.maxStale. Restore the cluster controller."

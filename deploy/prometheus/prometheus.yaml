@@ -8,6 +8,7 @@ scrape_configs:
   - job_name: hadron
     # For secured nodes: hadron token create prometheus --role viewer --save hadron.token
     # Prometheus must be able to read both files, and each target must be a name in its node's certificate.
+    # For targets that are addresses of pods, add server_name to tls_config.
     #scheme: https
     #tls_config: {ca_file: ca.pem}
     #authorization: {credentials_file: hadron.token}

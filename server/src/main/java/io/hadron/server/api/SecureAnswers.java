@@ -9,6 +9,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.proto.wire.AnonymousCredential;
 import io.hadron.proto.wire.NodeSecurity;
@@ -41,6 +42,7 @@ record SecureAnswers(
         ServerConfig config, Api.Node node, Commands commands, FreshMetadata metadata) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration STALE = Duration.ofMinutes(1);
     private static final int MAX_CALLERS = 200;
     private static final int MAX_CREDENTIALS = 1_000;
 
@@ -146,6 +148,22 @@ record SecureAnswers(
 
     private List<SecurityWarning> warnings(Api api) {
         List<SecurityWarning> all = new ArrayList<>(SecurityWarning.of(config));
+        long ageMs = api.admissions().confirmations().ageMs();
+        boolean suspended = api.suspension() != null;
+        // Other modes confirm their metadata only on demand.
+        if (suspended
+                || (config.security().mode() == SecurityMode.REQUIRED
+                        && ageMs >= STALE.toMillis())) {
+            all.addFirst(
+                    new SecurityWarning(
+                            "its tokens and roles were last confirmed "
+                                    + ageMs / 1_000
+                                    + " s ago; "
+                                    + (suspended
+                                            ? "it serves only operators (security.maxStale)"
+                                            : "it may accept revoked tokens"),
+                            "start or reconnect a majority of the cluster controller's voters; hadron cluster status names them"));
+        }
         for (String trouble : node.cluster().certificateTroubles()) {
             all.add(new SecurityWarning(trouble, "replace the node's certificate files"));
         }
