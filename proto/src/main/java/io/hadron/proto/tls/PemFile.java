@@ -29,13 +29,14 @@ import java.util.regex.Pattern;
 record PemFile(Path path, ByteBuffer bytes) {
     private static final int MAX_BYTES = 4 << 20;
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
+    private static final String BEGIN_IN_BASE64 = "LS0tLS1CRUdJT";
     private static final String COPY_AGAIN = "Copy the whole file again.";
 
     private record Block(String label, String body) {}
 
     /** Reads a file, through symbolic links. */
     static PemFile read(Path path) throws TlsFileException {
-        if (path.toString().contains("-----BEGIN")) {
+        if (path.toString().contains("-----BEGIN") || path.toString().contains(BEGIN_IN_BASE64)) {
             throw new TlsFileException(
                     "PEM text was given in place of a file name",
                     "Save the text in a file, and name the file.");
@@ -106,8 +107,9 @@ record PemFile(Path path, ByteBuffer bytes) {
         }
     }
 
+    /** Text that was copied from JSON has escaped line ends. */
     private static byte[] decode(Block block) {
-        return Base64.getDecoder().decode(block.body.replaceAll("[\\s\\u00a0]", ""));
+        return Base64.getDecoder().decode(block.body.replaceAll("[\\s\\u00a0]|\\\\[rn]", ""));
     }
 
     private List<Block> blocks(String labelEnd) throws TlsFileException {
@@ -130,6 +132,11 @@ record PemFile(Path path, ByteBuffer bytes) {
                 other = label;
             }
         }
+        if (found.isEmpty() && "PKCS7".equals(other)) {
+            throw problem(
+                    "is a PKCS#7 bundle",
+                    "Convert it: openssl pkcs7 -print_certs -in FILE -out new.pem");
+        }
         if (found.isEmpty()) {
             throw other == null
                     ? notPem(text)
@@ -146,7 +153,7 @@ record PemFile(Path path, ByteBuffer bytes) {
         if (text.isBlank()) {
             return problem("is empty", COPY_AGAIN);
         }
-        if (text.startsWith("LS0tLS1CRUdJT")) {
+        if (text.startsWith(BEGIN_IN_BASE64)) {
             return problem(
                     "is PEM that was encoded with Base64 once more", "Decode it: base64 -d FILE");
         }

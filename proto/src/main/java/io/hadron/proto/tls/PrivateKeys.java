@@ -2,6 +2,7 @@ package io.hadron.proto.tls;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -9,9 +10,11 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
+import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 
 /** Decodes private keys. The JDK reads only PKCS#8, so the two older forms are wrapped in it. */
 final class PrivateKeys {
@@ -25,6 +28,10 @@ final class PrivateKeys {
     private static final byte[] NO_PARAMETERS = {5, 0};
     private static final byte[] RSA_OID = HexFormat.of().parseHex("06092a864886f70d010101");
     private static final byte[] EC_OID = HexFormat.of().parseHex("06072a8648ce3d0201");
+
+    /** P-256 and P-384. Providers report either the number or a name. */
+    private static final List<String> CURVES =
+            List.of("1.2.840.10045.3.1.7", "secp256r1", "prime256v1", "1.3.132.0.34", "secp384r1");
 
     private PrivateKeys() {}
 
@@ -49,8 +56,13 @@ final class PrivateKeys {
     /** Excludes P-521, whose signatures BoringSSL does not accept from the other side. */
     static boolean isSupported(PrivateKey key) {
         if (key instanceof ECKey curve) {
-            int bits = curve.getParams().getOrder().bitLength();
-            return bits == 256 || bits == 384;
+            try {
+                AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+                named.init(curve.getParams());
+                return CURVES.contains(named.getParameterSpec(ECGenParameterSpec.class).getName());
+            } catch (GeneralSecurityException e) {
+                return false;
+            }
         }
         return ((RSAKey) key).getModulus().bitLength() >= 2048;
     }

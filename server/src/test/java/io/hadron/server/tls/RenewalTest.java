@@ -91,6 +91,8 @@ class RenewalTest {
                         + own
                         + Files.readString(folder.nodeKey("localhost"))
                         + Files.readString(folder.authority());
+        Path escaped = Files.writeString(temporary.resolve("escaped"), text.replace("\n", "\\n"));
+        assertThat(TlsFiles.read(escaped, escaped, null).parse().chain()).hasSize(2);
         for (Charset charset :
                 List.of(
                         StandardCharsets.UTF_8,
@@ -130,7 +132,13 @@ class RenewalTest {
                     .hasMessageContainingAll("listen.tls", "node-localhost.key", fault.getValue())
                     .hasMessageNotContaining(body.substring(8));
         }
-        assertThatThrownBy(() -> TlsFiles.read(null, Path.of(key), null))
-                .hasMessage("PEM text was given in place of a file name");
+        for (String text :
+                List.of(
+                        key,
+                        Base64.getEncoder()
+                                .encodeToString(key.getBytes(StandardCharsets.US_ASCII)))) {
+            assertThatThrownBy(() -> TlsFiles.read(null, Path.of(text), null))
+                    .hasMessage("PEM text was given in place of a file name");
+        }
     }
 }

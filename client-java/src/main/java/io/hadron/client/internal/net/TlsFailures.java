@@ -61,7 +61,7 @@ public final class TlsFailures {
                 && (text.contains("certificate") || text.contains("unknown_ca"))) {
             return refused(
                     peer + clientProblem(own),
-                    "Give a valid certificate from an authority in the node's listen.tls.authorities, with --client-cert and --client-key or TlsOptions.withCertificate.",
+                    "Give a valid certificate from an authority in the node's listen.tls.authorities, with --client-cert and --client-key or TlsOptions.withCertificate. The file must include intermediate certificates.",
                     failure);
         }
         if (text.contains("handshake_failure")
