@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -63,12 +65,14 @@ public final class TlsFiles {
         if (certificate == null || key == null) {
             return new TlsMaterial(List.of(), null, trusted);
         }
-        List<X509Certificate> chain = certificate.certificates();
+        // The key first: the JDK calls a certificate on an unnamed curve damaged.
         PrivateKey own = key.key();
         if (!PrivateKeys.isSupported(own)) {
             throw new TlsFileException(
-                    key.path() + " holds a key of an unsupported size", PrivateKeys.ADVICE);
+                    key.path() + " holds a key of an unsupported size or curve",
+                    PrivateKeys.ADVICE);
         }
+        List<X509Certificate> chain = certificate.certificates();
         if (!PrivateKeys.belongsTo(own, chain.get(0))) {
             throw new TlsFileException(
                     "the key in "
@@ -89,16 +93,28 @@ public final class TlsFiles {
         X509Certificate next = bundle.get(0);
         while (next != null) {
             chain.add(next);
-            var issuer = next.getIssuerX500Principal();
+            X509Certificate issued = next;
             next =
                     bundle.stream()
-                            .filter(each ->
-                                    each.getSubjectX500Principal().equals(issuer)
-                                            && !chain.contains(each))
-                            .findFirst()
+                            .filter(each -> !chain.contains(each) && hasSigned(each, issued))
+                            .max(Comparator.comparing(X509Certificate::getNotAfter))
                             .orElse(null);
         }
         return chain;
+    }
+
+    /** Names are not enough: a renewed authority keeps its name, and bundles often hold both. */
+    private static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {
+        if (!issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal())
+                || issuer.getPublicKey().equals(issued.getPublicKey())) {
+            return false;
+        }
+        try {
+            issued.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     @Override

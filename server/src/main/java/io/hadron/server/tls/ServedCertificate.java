@@ -113,7 +113,9 @@ public final class ServedCertificate implements AutoCloseable {
         if (dates != null || isDue()) {
             troubles.add(
                     section
-                            + ": the certificate in "
+                            + (firstToExpire().equals(loaded.chain.getFirst())
+                                    ? ": the certificate in "
+                                    : ": an issuer in ")
                             + config.certificate()
                             + " "
                             + (dates == null ? "expires at " + expiry() : dates)
@@ -136,20 +138,32 @@ public final class ServedCertificate implements AutoCloseable {
             TlsFiles files = loaded.files.again();
             if (!files.equals(loaded.files)) {
                 TlsMaterial material = files.parse();
-                String dates =
-                        Certificates.dateProblem(material.chain().getFirst(), clock.instant());
-                if (dates != null
-                        && Certificates.dateProblem(loaded.chain.getFirst(), clock.instant())
-                                == null) {
-                    throw new TlsFileException(
-                            "the new one in " + config.certificate() + " " + dates,
-                            "Check the file and this machine's clock.");
-                }
+                checkDates(material.chain());
                 loaded = load(files, material);
             }
             refusal = null;
         } catch (TlsFileException e) {
             refusal = e.getMessage() + ". " + e.advice();
+        }
+    }
+
+    /** Refuses a chain whose dates are worse than those of the chain in use. */
+    private void checkDates(List<X509Certificate> chain) throws TlsFileException {
+        Instant now = clock.instant();
+        for (int i = 0; i < chain.size(); i++) {
+            if (i < loaded.chain.size()
+                    && Certificates.dateProblem(loaded.chain.get(i), now) != null) {
+                return;
+            }
+            String dates = Certificates.dateProblem(chain.get(i), now);
+            if (dates != null) {
+                throw new TlsFileException(
+                        (i == 0 ? "the new one in " : "an issuer in ")
+                                + config.certificate()
+                                + " "
+                                + dates,
+                        "Check the file and this machine's clock.");
+            }
         }
     }
 

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
@@ -132,6 +133,9 @@ class OpensslTest {
         "pkey -in ca.key -outform der, DER",
         "pkcs12 -export -in ca.pem -inkey ca.key -passout pass:, PKCS#12",
         "genpkey -algorithm ed25519, unsupported type",
+        "ecparam -genkey -name secp256k1, unsupported",
+        "ecparam -genkey -name prime256v1 -param_enc explicit, unsupported",
+        "crl2pkcs7 -nocrl -certfile ca.pem, PKCS#7",
         "ecparam -genkey -name secp521r1, unsupported size"
     })
     void namesOtherFormsOfKeys(String command, String message) throws Exception {
@@ -169,5 +173,45 @@ class OpensslTest {
                         .doesNotContain("is NODE", "is TLS\n");
             }
         }
+    }
+
+    @Test
+    void choosesAmongIssuersOfOneNameAndKeepsAValidChain() throws Exception {
+        String newKey = "req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256";
+        openssl(newKey + " -subj /CN=issuer -days 90 -keyout rekeyed.key -out rekeyed.pem");
+        openssl(newKey + " -subj /CN=issuer -days 1 -keyout issuer.key -out expired.pem");
+        openssl("req -x509 -key issuer.key -subj /CN=issuer -out renewed.pem");
+        openssl(
+                newKey
+                        + " -subj /CN=own -keyout own.key -out own.pem -CA renewed.pem -CAkey issuer.key");
+        Path key = temporary.resolve("own.key");
+        Path chain = bundle("own", "rekeyed", "expired", "renewed");
+        assertThat(TlsFiles.read(chain, key, null).parse().chain())
+                .hasSize(2)
+                .containsAll(
+                        TlsFiles.read(null, null, temporary.resolve("renewed.pem"))
+                                .parse()
+                                .authorities());
+
+        var served =
+                new ServedCertificate(
+                        "listen.tls",
+                        new TlsConfig(chain, key, Path.of(""), Clients.NONE),
+                        Engines.provider(),
+                        InstantSource.offset(InstantSource.system(), Duration.ofDays(2)));
+        bundle("own", "expired");
+        served.refresh();
+        assertThat(served.troubles())
+                .singleElement()
+                .asString()
+                .contains("stays in use", "an issuer");
+    }
+
+    private Path bundle(String... names) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String name : names) {
+            text.append(Files.readString(temporary.resolve(name + ".pem")));
+        }
+        return Files.writeString(temporary.resolve("bundle.pem"), text);
     }
 }
