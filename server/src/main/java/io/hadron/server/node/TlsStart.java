@@ -56,6 +56,10 @@ final class TlsStart {
             warnings.add(
                     "listen.tls.clients is required, but plain connections need no certificate. Set security.mode to required to refuse them.");
         }
+        if (tls.clients() == TlsConfig.Clients.NONE && !tls.authorities().toString().isEmpty()) {
+            warnings.add(
+                    "listen.tls.authorities has no effect. To demand client certificates, set listen.tls.clients to required.");
+        }
         return warnings;
     }
 

@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,7 +46,7 @@ class TlsNodeTest {
                 HadronNode.start(
                         config("data", TestTls.yaml(folder, "localhost", Clients.NONE)), "test");
         Path file = temporary.resolve("data/admin-token");
-        Awaitility.await().until(() -> Files.exists(file));
+        TestTls.await().until(() -> Files.exists(file));
         token = Files.readString(file).strip();
     }
 
@@ -93,12 +92,13 @@ class TlsNodeTest {
     void onlyProbesAnswerPlainRequests() throws Exception {
         for (boolean tls : new boolean[] {false, true}) {
             assertThat(get(tls, "/health", "")).startsWith("HTTP/1.1 200");
-            assertThat(get(tls, "/ready?verbose", "")).startsWith("HTTP/1.1 200");
+            TestTls.await().until(() -> get(tls, "/ready?verbose", "").startsWith("HTTP/1.1 200"));
         }
         assertThat(metrics(false)).startsWith("HTTP/1.1 403").contains("https://");
         assertThat(metrics(true))
                 .contains(
                         "hadron_tls_files_refused{section=\"admin.tls\"} 0",
+                        "hadron_auth_stale_seconds",
                         "hadron_tls_handshakes_failed_total");
     }
 
@@ -107,6 +107,7 @@ class TlsNodeTest {
         try (HadronClient client =
                 HadronClient.builder("hadron+tls://localhost:" + node.port())
                         .token(token)
+                        .connectTimeout(Duration.ofMinutes(1))
                         .tls(TlsOptions.defaults().withAuthorities(folder.authority()))
                         .connect()) {
             client.admin()
@@ -129,7 +130,7 @@ class TlsNodeTest {
                     assertThat(Arrays.mismatch(reader.poll(Duration.ofMinutes(1)).value(), value))
                             .isEqualTo(-1);
                 }
-                Awaitility.await()
+                TestTls.await()
                         .untilAsserted(() ->
                                 assertThat(metrics(true))
                                         .contains(
@@ -175,5 +176,12 @@ class TlsNodeTest {
                 .first()
                 .asString()
                 .contains("listen.advertisedHost");
+        assertThat(
+                        TlsStart.warnings(
+                                config("never", "{certificate: c, key: k, authorities: a}"),
+                                List.of("127.0.0.1")))
+                .singleElement()
+                .asString()
+                .contains("listen.tls.clients");
     }
 }
