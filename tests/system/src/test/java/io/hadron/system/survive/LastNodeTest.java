@@ -79,7 +79,8 @@ class LastNodeTest {
                     .contains("there is nothing to recover", "Start this node as usual");
             cluster.node(1).kill();
             cluster.node(2).kill();
-            assertThat(recover(left, 1)).contains("--give-up 1,2", "Nothing was done");
+            assertThat(recover(left, 1))
+                    .contains("--give-up 1,2", "Nothing was done", "Revoked tokens");
             assertThat(recover(left, 1, "--give-up", "1")).contains("are node 1,2, not 1");
             assertThat(recover(left, 0, "--give-up", "1,2", "--reason", "fire")).contains("Done.");
 
