@@ -47,9 +47,10 @@ public final class AcceptedHandshake {
         void release();
     }
 
-    private record Step(byte[] reply, boolean finished, @Nullable Throwable failure) {
+    private record Step(
+            ByteArrayOutputStream reply, boolean finished, @Nullable Throwable failure) {
         static Step failed(Throwable failure) {
-            return new Step(new byte[0], false, failure);
+            return new Step(new ByteArrayOutputStream(), false, failure);
         }
     }
 
@@ -115,16 +116,18 @@ public final class AcceptedHandshake {
 
     private void submit(byte[] record) {
         try {
-            CompletableFuture.supplyAsync(() -> step(record), worker)
-                    .exceptionally(error ->
-                            Step.failed(error.getCause() == null ? error : error.getCause()))
-                    .thenAcceptAsync(this::resume, loop)
-                    .exceptionallyAsync(
-                            error -> {
-                                fail(error);
-                                return null;
-                            },
-                            loop);
+            var unused =
+                    CompletableFuture.supplyAsync(() -> step(record), worker)
+                            .exceptionally(error ->
+                                    Step.failed(
+                                            error.getCause() == null ? error : error.getCause()))
+                            .thenAcceptAsync(this::resume, loop)
+                            .exceptionallyAsync(
+                                    error -> {
+                                        fail(error);
+                                        return null;
+                                    },
+                                    loop);
             onWorker = true;
         } catch (RejectedExecutionException e) {
             fail(new SSLException("too many handshakes are waiting"));
@@ -142,8 +145,8 @@ public final class AcceptedHandshake {
     }
 
     private void apply(Step step) {
-        if (step.reply.length > 0) {
-            connection.send(step.reply);
+        if (step.reply.size() > 0) {
+            connection.send(step.reply.toByteArray());
         }
         if (step.failure != null) {
             fail(step.failure);
@@ -163,14 +166,14 @@ public final class AcceptedHandshake {
         ByteBuffer scratch = ByteBuffer.allocate(HEADER_BYTES + MAX_BODY_BYTES);
         try {
             boolean finished = !ended && feed(ByteBuffer.wrap(record), scratch, reply);
-            return new Step(reply.toByteArray(), finished, null);
+            return new Step(reply, finished, null);
         } catch (SSLException e) {
             try {
                 wrap(scratch, reply); // the alert
             } catch (SSLException again) {
                 // The engine has no alert to send.
             }
-            return new Step(reply.toByteArray(), false, e);
+            return new Step(reply, false, e);
         }
     }
 
@@ -211,7 +214,8 @@ public final class AcceptedHandshake {
     private HandshakeStatus wrap(ByteBuffer scratch, ByteArrayOutputStream reply)
             throws SSLException {
         SSLEngineResult result = engine.wrap(ByteBuffer.allocate(0), scratch.clear());
-        reply.write(scratch.array(), 0, scratch.position());
+        int start = scratch.arrayOffset();
+        reply.write(scratch.array(), start, scratch.position());
         return statusOf(result);
     }
 

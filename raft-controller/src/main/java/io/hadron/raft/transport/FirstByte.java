@@ -89,7 +89,8 @@ final class FirstByte extends ChannelDuplexHandler {
                                 ctx.channel(),
                                 context.newHandler(ctx.alloc()),
                                 RatisTls.HANDSHAKES));
-        timer = ctx.executor().schedule(() -> ctx.close(), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
+        Runnable giveUp = () -> port.refuse(ctx.channel(), "its TLS handshake took too long");
+        timer = ctx.executor().schedule(giveUp, HANDSHAKE_SECONDS, TimeUnit.SECONDS);
         List<ByteBuf> received = List.copyOf(early);
         early.clear();
         received.forEach(ctx.pipeline()::fireChannelRead);
