@@ -65,9 +65,11 @@ public final class ClientProgram implements AutoCloseable {
      *
      * @param classes directory of the program's classes
      * @param client class path of the client to run with; empty = the current version
+     * @param contact without TLS, which the program does not know
      */
     public static ClientProgram start(
-            String name, Path classes, String client, String url, Path work) throws IOException {
+            String name, Path classes, String client, Contact contact, Path work)
+            throws IOException {
         Path output = work.resolve(name + ".out");
         String jars = client.isEmpty() ? System.getProperty("java.class.path") : client;
         ProcessBuilder builder =
@@ -76,8 +78,9 @@ public final class ClientProgram implements AutoCloseable {
                                 Jvm.frugalFlags("-Xmx128m"),
                                 Jvm.classes(classes + File.pathSeparator + jars),
                                 MAIN,
-                                url,
+                                contact.url(),
                                 name));
+        builder.environment().compute(ReleasedProgram.TOKEN, (_, _) -> contact.token());
         return new ClientProgram(
                 name,
                 output,

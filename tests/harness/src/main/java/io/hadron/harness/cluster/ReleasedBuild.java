@@ -24,6 +24,10 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     public static final ReleasedBuild FIRST =
             new ReleasedBuild("219e1f6", 1, "this version knows 1");
 
+    /** A version two feature levels before the security modes. */
+    public static final ReleasedBuild LEVEL_6 =
+            new ReleasedBuild("aa437a39", 6, "this build knows levels up to 6");
+
     /** The last released version with the feature level before today's. */
     public static final ReleasedBuild PREVIOUS =
             new ReleasedBuild("0b783939", 7, "this build knows levels up to 7");

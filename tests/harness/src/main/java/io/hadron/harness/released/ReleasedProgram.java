@@ -33,6 +33,9 @@ public final class ReleasedProgram {
     /** Printed when the application works. */
     public static final String BEGUN = "begun";
 
+    /** The environment variable with the access token, if there is one. */
+    public static final String TOKEN = "HADRON_TOKEN";
+
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int LATER = 20;
 
@@ -64,7 +67,8 @@ public final class ReleasedProgram {
      * @param arguments the cluster's URL, and the name of a stream that no other program uses
      */
     public static void main(String[] arguments) throws Exception {
-        try (HadronClient client = HadronClient.connect(arguments[0])) {
+        try (HadronClient client =
+                HadronClient.builder(arguments[0]).token(System.getenv(TOKEN)).connect()) {
             var program = new ReleasedProgram(client, arguments[1], PATIENCE);
             program.run(System.in);
             program.failures.forEach(System.out::println);

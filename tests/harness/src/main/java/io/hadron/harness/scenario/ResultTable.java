@@ -42,6 +42,8 @@ final class ResultTable {
                     "F91",
                     IN_EVERY_BUILD,
                     "F102",
+                    "played by `./hadron compat`",
+                    "F103",
                     "played by `./hadron compat`");
 
     private final Path file;

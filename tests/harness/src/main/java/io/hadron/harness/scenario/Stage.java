@@ -5,6 +5,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.harness.cluster.Cluster;
 import io.hadron.harness.cluster.ClusterView;
+import io.hadron.harness.cluster.Contact;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.workload.AckLog;
 import io.hadron.harness.workload.Aftermath;
@@ -54,25 +55,29 @@ public final class Stage implements AutoCloseable {
     private final Trial trial;
     private final Cluster cluster;
     private final WorkloadSpec spec;
-    private final HadronClient client;
-    private final ClusterView view;
     private final Workload workload;
     private final Footprints footprints;
+    private HadronClient client;
     private boolean errorsExpected;
 
     Stage(Trial trial, Cluster cluster, WorkloadSpec spec) {
         this.trial = trial;
         this.cluster = cluster;
         this.spec = spec;
-        client =
-                cluster.contact()
-                        .builder()
-                        .name("harness")
-                        .requestTimeout(Duration.ofSeconds(30))
-                        .connect();
-        view = new ClusterView(cluster, client);
+        client = connect(cluster.contact());
         workload = new Workload(cluster.contact(), spec, trial.seed());
         footprints = new Footprints(cluster::nodes);
+    }
+
+    private static HadronClient connect(Contact contact) {
+        return contact.builder().name("harness").requestTimeout(Duration.ofSeconds(30)).connect();
+    }
+
+    /** Replaces the stage's client and those of the workload. The load goes on meanwhile. */
+    void moveClients(Contact next) throws InterruptedException {
+        client.close();
+        client = connect(next);
+        workload.move(next);
     }
 
     Stage begin() throws InterruptedException {
@@ -118,7 +123,7 @@ public final class Stage implements AutoCloseable {
     }
 
     public ClusterView view() {
-        return view;
+        return new ClusterView(cluster, client);
     }
 
     public Recorder recorder() {
@@ -153,7 +158,7 @@ public final class Stage implements AutoCloseable {
                 await(
                         HEALED_WITHIN,
                         () -> {
-                            leader[0] = view.leader(WorkloadSpec.STREAM, partition);
+                            leader[0] = view().leader(WorkloadSpec.STREAM, partition);
                             return leads(leader[0]);
                         });
         if (!found) {
@@ -173,7 +178,7 @@ public final class Stage implements AutoCloseable {
                 await(
                         HEALED_WITHIN,
                         () -> {
-                            leader[0] = view.controllerLeader();
+                            leader[0] = view().controllerLeader();
                             return leads(leader[0]);
                         });
         if (!found) {
@@ -223,8 +228,8 @@ public final class Stage implements AutoCloseable {
      * cluster.
      */
     public void awaitWhole() throws InterruptedException {
-        if (!await(TRAFFIC_WITHIN, view::isWhole)) {
-            trial.problem("V1: the cluster does not recover completely: " + view.troubles());
+        if (!await(TRAFFIC_WITHIN, view()::isWhole)) {
+            trial.problem("V1: the cluster does not recover completely: " + view().troubles());
         }
     }
 
@@ -235,7 +240,7 @@ public final class Stage implements AutoCloseable {
         if (node.isAlive()) {
             node.kill();
         }
-        replace(node, view.describe(node).id());
+        replace(node, view().describe(node).id());
     }
 
     /** Like the method above, for a node whose old id cannot be found by its address. */

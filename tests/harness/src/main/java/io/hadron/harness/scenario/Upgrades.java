@@ -5,6 +5,7 @@ import static io.hadron.harness.workload.WorkloadSpec.USUAL;
 import io.hadron.client.admin.LevelChange;
 import io.hadron.harness.cluster.ClientProgram;
 import io.hadron.harness.cluster.ClusterOptions;
+import io.hadron.harness.cluster.Contact;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.cluster.ReleasedBuild;
 import java.io.IOException;
@@ -49,6 +50,13 @@ final class Upgrades {
                         "P1 C1 C2 C7",
                         1,
                         trial -> play(trial, ReleasedBuild.PREVIOUS, 3),
+                        Need.HISTORY),
+                Scenario.of(
+                        "F103",
+                        "rolling upgrade from feature level 6, then from open to tokens and TLS, node by node",
+                        "P1 C1 C2 C7; no failed call",
+                        1,
+                        Securing::play,
                         Need.HISTORY));
     }
 
@@ -59,7 +67,7 @@ final class Upgrades {
                         ClusterOptions.direct(nodes),
                         USUAL.withRate(RATE),
                         node -> node.install(released));
-        List<ClientProgram> programs = programs(trial, released, stage.cluster().url());
+        List<ClientProgram> programs = programs(trial, released, stage.cluster().contact());
         for (ClientProgram program : programs) {
             program.awaitBegun();
         }
@@ -106,15 +114,15 @@ final class Upgrades {
      * Starts the same program twice: with the released client, for which it was compiled, and with
      * the current one.
      */
-    private static List<ClientProgram> programs(Trial trial, String released, String url)
+    private static List<ClientProgram> programs(Trial trial, String released, Contact contact)
             throws IOException {
         Path classes = ClientProgram.compile(released, trial.work().resolve("program"));
         return List.of(
                 trial.closing(
                         ClientProgram.start(
-                                "released-client", classes, released, url, trial.work())),
+                                "released-client", classes, released, contact, trial.work())),
                 trial.closing(
-                        ClientProgram.start("todays-client", classes, "", url, trial.work())));
+                        ClientProgram.start("todays-client", classes, "", contact, trial.work())));
     }
 
     private static void replaceAll(Trial trial, Stage stage, String jars, String version)

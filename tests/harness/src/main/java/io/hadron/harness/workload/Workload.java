@@ -23,7 +23,6 @@ import java.util.stream.IntStream;
 public final class Workload implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final Contact contact;
     private final WorkloadSpec spec;
     private final Recorder recorder;
     private final long seed;
@@ -31,6 +30,7 @@ public final class Workload implements AutoCloseable {
     private final AtomicBoolean consuming = new AtomicBoolean(true);
     private final List<Producer> producers = new ArrayList<>();
     private final List<Thread> others = new ArrayList<>();
+    private volatile Contact contact;
 
     public Workload(Contact contact, WorkloadSpec spec, long seed) {
         this.contact = contact;
@@ -49,18 +49,37 @@ public final class Workload implements AutoCloseable {
 
     /** Starts all clients. The streams must exist. */
     public Workload start() {
+        Contact own = contact;
         for (int i = 0; i < spec.producers(); i++) {
             add(contact, new Producer.Load(partitions(), 0, false));
         }
         for (int i = 0; i < spec.consumers(); i++) {
-            int number = i;
-            others.add(begin("consumer-" + i, recorder, () -> consume(number)));
+            int number = others.size();
+            others.add(begin("consumer-" + number, recorder, () -> consume(own, number)));
         }
         for (int i = 0; i < spec.readers(); i++) {
-            String name = "reader-" + i;
-            others.add(begin(name, recorder, () -> read(name)));
+            String name = "reader-" + others.size();
+            others.add(begin(name, recorder, () -> read(own, name)));
         }
         return this;
+    }
+
+    /** Starts new clients with another contact, and waits until the old ones have closed. */
+    public void move(Contact next) throws InterruptedException {
+        List<Producer> oldProducers = List.copyOf(producers);
+        List<Thread> oldOthers = List.copyOf(others);
+        contact = next;
+        start();
+        for (Producer producer : oldProducers) {
+            producer.finish();
+        }
+        for (Thread other : oldOthers) {
+            other.join();
+        }
+    }
+
+    private boolean goesOn(Contact own) {
+        return consuming.get() && own.equals(contact);
     }
 
     /**
@@ -110,10 +129,10 @@ public final class Workload implements AutoCloseable {
                 .connect();
     }
 
-    private void consume(int number) {
+    private void consume(Contact own, int number) {
         String name = "consumer-" + number;
         var member = new Member(name, recorder, new Random(seed + number), spec.hold());
-        try (HadronClient client = connect(contact, name);
+        try (HadronClient client = connect(own, name);
                 Consumer consumer =
                         client.subscription(WorkloadSpec.STREAM)
                                 .group(WorkloadSpec.GROUP)
@@ -121,23 +140,24 @@ public final class Workload implements AutoCloseable {
                                 .maxInFlight(60)
                                 .onError(member::failed) // broken connections are expected here
                                 .open()) {
-            while (consuming.get()) {
+            while (goesOn(own)) {
                 Delivery delivery = consumer.poll(POLL);
                 if (delivery != null) {
                     member.take(delivery);
                 }
                 member.letGo(!producing.get());
             }
+            member.letGo(true);
         }
         member.closed();
     }
 
-    private void read(String name) {
-        try (HadronClient client = connect(contact, name)) {
-            for (long session = 0; consuming.get(); session++) {
+    private void read(Contact own, String name) {
+        try (HadronClient client = connect(own, name)) {
+            for (long session = 0; goesOn(own); session++) {
                 try (Reader reader =
                         client.reader(WorkloadSpec.STREAM).from(StartAt.first()).open()) {
-                    while (consuming.get()) {
+                    while (goesOn(own)) {
                         Message message = reader.poll(POLL);
                         if (message != null) {
                             recorder.read(name, session, message);
