@@ -20,6 +20,12 @@ final class ControllerScenarios {
     static List<Scenario> all() {
         return List.of(
                 Scenario.of(
+                        "F96",
+                        "a token revoked under load, also while a node is cut off from the controller",
+                        "X5 V1 P1",
+                        4,
+                        Revocations::play),
+                Scenario.of(
                         "F40",
                         "the controller's leader killed, paused, cut off (also one way) during changes of the schema",
                         "X1 X2 P1",
