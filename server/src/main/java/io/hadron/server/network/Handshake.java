@@ -77,12 +77,28 @@ final class Handshake {
         CompletableFuture<HelloAnswer> answer =
                 CompletableFuture.completedFuture(hello)
                         .thenCompose(it -> context.handler().admit(session, it))
+                        .thenApply(verdict -> withCluster(hello, verdict))
                         .exceptionally(this::defect);
         if (answer.isDone()) {
             finish(answer.join());
         } else {
             var _ = answer.thenAcceptAsync(this::finish, session::onLoop);
         }
+    }
+
+    /**
+     * The token of another cluster is unknown here, and UNAUTHORIZED would make its client give up
+     * on its own nodes too. An accepted client finds the difference in WELCOME.
+     */
+    private HelloAnswer withCluster(Hello hello, HelloAnswer verdict) {
+        String expected = hello.getClusterId();
+        boolean foreign = !expected.isEmpty() && !expected.equals(context.greeting().clusterId());
+        return foreign && verdict instanceof HelloAnswer.Refused
+                ? new HelloAnswer.Refused(
+                        Failures.of(
+                                ErrorCode.WRONG_CLUSTER,
+                                "this node belongs to another cluster than the client"))
+                : verdict;
     }
 
     private HelloAnswer defect(Throwable cause) {

@@ -71,7 +71,7 @@ public final class Connector {
      * addresses, they are tried in order.
      */
     public CompletableFuture<Connection> connect(EventLoop loop, NodeAddress address) {
-        return credential.present(loop, hello -> dial(loop, address, hello));
+        return credential.present(loop, hello -> dial(loop, address, cluster.nameIn(hello)));
     }
 
     private CompletableFuture<Connection> dial(EventLoop loop, NodeAddress address, Hello hello) {

@@ -2,7 +2,9 @@ package io.hadron.client.internal.net;
 
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.Welcome;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -12,6 +14,11 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class KnownCluster {
     private final AtomicReference<String> id = new AtomicReference<>("");
+
+    /** Adds the id to a HELLO: another secured cluster would send no WELCOME to check. */
+    Hello nameIn(Hello hello) {
+        return hello.toBuilder().setClusterId(Objects.requireNonNull(id.get())).build();
+    }
 
     /**
      * Checks the cluster id in a node's WELCOME.
