@@ -72,9 +72,11 @@ public final class Lengths {
                     round("F88", 11, 0),
                     round("F90", 60, 0),
                     round("F91", 20, 0),
+                    round("F96", 26, 0),
                     round("F100", 20, 100),
                     round("F101", 10, 0),
-                    round("F102", 60, 0));
+                    round("F102", 60, 0),
+                    round("F103", 166, 0));
 
     private Lengths() {}
 
