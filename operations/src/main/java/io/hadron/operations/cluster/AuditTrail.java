@@ -7,6 +7,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.SecurityStatus;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
@@ -76,7 +77,7 @@ public final class AuditTrail {
             List<Message> records = new Peek(call, STREAM, null).newest(all ? limit + 1 : MOST);
             records.forEach(this::add);
             cut |= records.size() >= MOST;
-            return report(losses);
+            return withBacklogs(report(losses));
         } catch (HadronException | OperationFailure e) {
             return report(losses)
                     .withNoteIf(true, "Changes and refusals are left out: " + e.getMessage());
@@ -108,12 +109,35 @@ public final class AuditTrail {
                                 }
                                 return true;
                             });
-            return report(losses);
+            return withBacklogs(report(losses));
         } catch (HadronException | OperationFailure e) {
             return report(losses)
                     .withNoteIf(true, "Changes and refusals are missing.")
                     .withFailure(e);
         }
+    }
+
+    /** A stream on a full disk can be read, and would look complete. */
+    private Report<List<ObjectNode>> withBacklogs(Report<List<ObjectNode>> report) {
+        List<String> causes = new ArrayList<>();
+        try {
+            for (SecurityStatus.Node node : call.admin().security().nodes()) {
+                if (!node.silence().isEmpty()) {
+                    causes.add("node " + node.id() + " does not answer");
+                }
+                node.warnings().stream()
+                        .filter(warning -> warning.text().startsWith(STREAM))
+                        .forEach(
+                                warning -> causes.add("node " + node.id() + ": " + warning.text()));
+            }
+        } catch (HadronException e) {
+            causes.add(e.fault().message());
+        }
+        return report.withNoteIf(
+                !causes.isEmpty(),
+                "The newest records may be missing: "
+                        + String.join("; ", causes)
+                        + ". See: hadron doctor");
     }
 
     private List<ObjectNode> losses(Instant since) {

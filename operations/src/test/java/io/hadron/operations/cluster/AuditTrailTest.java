@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.AuditEntry;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.SecurityStatus;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
@@ -46,6 +47,28 @@ class AuditTrailTest {
                     .endsWith("--all");
             assertThat(new AuditTrail(local, 5, true).newest().json().toString())
                     .contains("Stream/default/orders");
+        }
+    }
+
+    @Test
+    void recordsThatWaitOnANodeAreMentioned() {
+        try (LocalCall local = LocalCall.start()) {
+            assertThat(new AuditTrail(local, 5, false).since("1h").notes()).isEmpty();
+            var warning = new SecurityStatus.Warning("_hadron/audit cannot be written", "");
+            var node =
+                    new SecurityStatus.Node("2", "open", "", false, List.of(warning), List.of(), 0);
+            var status = new SecurityStatus(true, false, List.of(node), true, List.of(), 0);
+            Call call =
+                    replacing(
+                            Call.class,
+                            local,
+                            "admin",
+                            replacing(Admin.class, local.admin(), "security", status));
+
+            assertThat(new AuditTrail(call, 5, false).since("1h").notes())
+                    .singleElement()
+                    .asString()
+                    .contains("may be missing: node 2");
         }
     }
 

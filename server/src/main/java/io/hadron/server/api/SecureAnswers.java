@@ -6,6 +6,7 @@ import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.AccessView;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
@@ -166,6 +167,13 @@ record SecureAnswers(
         }
         for (String trouble : node.cluster().certificateTroubles()) {
             all.add(new SecurityWarning(trouble, "replace the node's certificate files"));
+        }
+        int overdue = api.audit().overdue();
+        if (overdue > 0) {
+            all.add(
+                    new SecurityWarning(
+                            SystemStreams.AUDIT + " cannot be written; waiting records: " + overdue,
+                            "free disk space or start missing nodes; the node's log names the cause"));
         }
         for (String trouble : api.admissions().signedTokens().troubles()) {
             all.add(new SecurityWarning(trouble, "check the Issuer and its provider"));

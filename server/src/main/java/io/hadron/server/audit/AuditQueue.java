@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -29,6 +30,9 @@ public final class AuditQueue implements AuditSink {
     static final int MAX_BYTES = 8 << 20;
     static final int MAX_UNASKED_BYTES = 1 << 20;
 
+    /** Longer than a change of leaders takes. */
+    private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     private final InstantSource clock;
     private final LongSupplier nanoTime;
     private final Consumer<AuditLine> log;
@@ -43,6 +47,7 @@ public final class AuditQueue implements AuditSink {
     private long bytes;
     private long lastNumber;
     private long lastPlace;
+    private long progressNanos;
     private long logged;
     private long loggedAtLastGap;
     private long dropped;
@@ -70,6 +75,7 @@ public final class AuditQueue implements AuditSink {
      */
     public synchronized void expectStream(Runnable onRecord) {
         wake = onRecord;
+        progressNanos = nanoTime.getAsLong();
         expected.complete(null);
     }
 
@@ -134,6 +140,7 @@ public final class AuditQueue implements AuditSink {
     /** Forgets the records that were taken. */
     public synchronized void written() {
         taken = List.of();
+        progressNanos = nanoTime.getAsLong();
     }
 
     /** Logs the records that were taken, but cannot be written. */
@@ -161,6 +168,13 @@ public final class AuditQueue implements AuditSink {
         return changes.size() + others.size();
     }
 
+    /** Returns the number of unwritten records if the stream has taken none for a while, else 0. */
+    public synchronized int overdue() {
+        return expected.isDone() && nanoTime.getAsLong() - progressNanos > OVERDUE_NANOS
+                ? size() + taken.size()
+                : 0;
+    }
+
     /** The number of records that went to the log. */
     public synchronized long logged() {
         return logged;
@@ -173,6 +187,9 @@ public final class AuditQueue implements AuditSink {
     }
 
     private void enqueue(AuditLine line, boolean change) {
+        if (size() == 0 && taken.isEmpty()) {
+            progressNanos = nanoTime.getAsLong();
+        }
         (change ? changes : others).add(new Queued(++lastPlace, line));
         bytes += line.bytes();
         long room = closed ? 0 : expected.isDone() ? MAX_BYTES : MAX_UNASKED_BYTES;

@@ -157,4 +157,17 @@ class AuditQueueTest {
                         .withDetail("no right on " + secret));
         assertThat(take().toString()).contains("Role/(secret)").doesNotContain(secret);
     }
+
+    @Test
+    void recordsAreOverdueWhileTheStreamTakesNone() {
+        queue.expectStream(() -> {});
+        takeNextMinute();
+        change("a", "");
+        assertThat(queue.overdue()).isZero();
+        takeNextMinute();
+        change("b", "");
+        assertThat(queue.overdue()).isEqualTo(2);
+        queue.written();
+        assertThat(queue.overdue()).isZero();
+    }
 }
