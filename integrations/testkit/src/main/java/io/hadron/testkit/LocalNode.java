@@ -13,6 +13,7 @@ import io.hadron.control.node.Partitions;
 import io.hadron.control.node.ReplicaDirector;
 import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Identity;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.stream.StreamClock;
@@ -56,6 +57,7 @@ import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +164,13 @@ final class LocalNode implements AutoCloseable {
         writers =
                 SystemWriters.begin(
                         new SystemWriters.Host(
-                                SELF, controller::current, partitions, definitions::publish, peers),
+                                SELF,
+                                controller::current,
+                                partitions,
+                                definitions::publish,
+                                peers,
+                                // This node keeps all its records on the heap anyway.
+                                bytes -> new HeapPayload(ByteBuffer.allocate(bytes))),
                         api,
                         figures::sample,
                         shard::nanoTime);

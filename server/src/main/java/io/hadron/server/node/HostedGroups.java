@@ -124,7 +124,12 @@ record HostedGroups(
                         storage.timer());
         var systemHost =
                 new SystemWriters.Host(
-                        self, controller::metadata, partitions, definitions::publish, peers);
+                        self,
+                        controller::metadata,
+                        partitions,
+                        definitions::publish,
+                        peers,
+                        storage.buffers());
         return new HostedGroups(director, member, peers, arrivals, topics, traffic, systemHost);
     }
 

@@ -1,6 +1,8 @@
 package io.hadron.server.system;
 
-import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.BufferPool;
+import io.hadron.control.session.OutOfBuffersException;
+import io.hadron.control.session.Payload;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.core.partition.AckLevel;
@@ -28,7 +30,11 @@ final class Append implements ProduceAnswer {
     private Append() {}
 
     /** Hands a batch to the route, and waits until a majority has it. */
-    static void run(List<SystemRecord> records, ProducerStamp stamp, Consumer<ProduceCall> route)
+    static void run(
+            List<SystemRecord> records,
+            ProducerStamp stamp,
+            BufferPool buffers,
+            Consumer<ProduceCall> route)
             throws RequestFailure, InterruptedException {
         ByteBuffer batch = SystemRecord.batch(records, stamp);
         long newest = BatchView.of(batch, 0).maxTimestamp();
@@ -42,18 +48,25 @@ final class Append implements ProduceAnswer {
                                 stamp.epoch(),
                                 stamp.baseSequence())
                         : BatchInfo.plain(records.size(), batch.limit(), newest);
+        Payload payload = pooled(batch, buffers);
         Append append = new Append();
         route.accept(
                 new ProduceCall(
-                        info,
-                        new HeapPayload(batch),
-                        AckLevel.MAJORITY,
-                        TIMEOUT_MS,
-                        append,
-                        () -> {}));
+                        info, payload, AckLevel.MAJORITY, TIMEOUT_MS, append, payload::release));
         Optional<Failure> failure = await(append.result);
         if (failure.isPresent()) {
             throw new RequestFailure(failure.get());
+        }
+    }
+
+    /** The tail cache keeps the batch, and its budget is for direct memory, not for the heap. */
+    private static Payload pooled(ByteBuffer batch, BufferPool buffers) throws RequestFailure {
+        try {
+            Payload payload = buffers.allocate(batch.remaining());
+            payload.bytes().put(batch);
+            return payload;
+        } catch (OutOfBuffersException e) {
+            throw new RequestFailure(ErrorCode.OVERLOADED, String.valueOf(e.getMessage()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.hadron.server.system;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.node.Partitions;
+import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
@@ -45,12 +46,18 @@ final class EventWriter implements WriterLoop.Round {
 
     private final Supplier<MetadataView> metadata;
     private final Partitions partitions;
+    private final BufferPool buffers;
     private final RecordSource source;
     private long writtenVersion;
 
-    EventWriter(Supplier<MetadataView> metadata, Partitions partitions, RecordSource source) {
+    EventWriter(
+            Supplier<MetadataView> metadata,
+            Partitions partitions,
+            BufferPool buffers,
+            RecordSource source) {
         this.metadata = metadata;
         this.partitions = partitions;
+        this.buffers = buffers;
         this.source = source;
     }
 
@@ -78,7 +85,7 @@ final class EventWriter implements WriterLoop.Round {
         return REST_MS;
     }
 
-    private static boolean writeBatch(StreamController partition, ChangeEvents events)
+    private boolean writeBatch(StreamController partition, ChangeEvents events)
             throws RequestFailure, InterruptedException {
         LogEnd seen =
                 Append.await(
@@ -99,6 +106,7 @@ final class EventWriter implements WriterLoop.Round {
         Append.run(
                 records,
                 ProducerStamp.NONE,
+                buffers,
                 call -> partition.shard().execute(() -> appendAt(partition, seen, call)));
         return true;
     }
@@ -107,6 +115,7 @@ final class EventWriter implements WriterLoop.Round {
         if (LogEnd.of(partition).equals(seen)) {
             partition.produce(call);
         } else {
+            call.release().run();
             call.answer().failed(Failures.of(ErrorCode.LEADER_CHANGED, "the log has changed"));
         }
     }

@@ -1,5 +1,6 @@
 package io.hadron.server.system;
 
+import io.hadron.control.session.BufferPool;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.ProducerStamp;
@@ -17,11 +18,13 @@ final class NodeProducer {
     }
 
     private final Ids ids;
+    private final BufferPool buffers;
     private final Consumer<ProduceCall> route;
     private ProducerStamp next = ProducerStamp.NONE;
 
-    NodeProducer(Ids ids, Consumer<ProduceCall> route) {
+    NodeProducer(Ids ids, BufferPool buffers, Consumer<ProduceCall> route) {
         this.ids = ids;
+        this.buffers = buffers;
         this.route = route;
     }
 
@@ -35,7 +38,7 @@ final class NodeProducer {
             next = new ProducerStamp(ids.next(), (short) 0, 0);
         }
         try {
-            Append.run(records, next, route);
+            Append.run(records, next, buffers, route);
         } catch (RequestFailure e) {
             ErrorCode code = ErrorCode.of(e.failure().getCode());
             if (code == ErrorCode.BATCH_TOO_LARGE) {

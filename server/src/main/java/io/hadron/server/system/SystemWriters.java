@@ -2,6 +2,7 @@ package io.hadron.server.system;
 
 import io.hadron.control.courier.CourierPort;
 import io.hadron.control.node.Partitions;
+import io.hadron.control.session.BufferPool;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.SystemStreams;
@@ -43,7 +44,8 @@ public final class SystemWriters implements AutoCloseable {
             Supplier<MetadataView> metadata,
             Partitions partitions,
             BiConsumer<TargetPartition, ProduceCall> leaders,
-            CourierPort peers) {}
+            CourierPort peers,
+            BufferPool buffers) {}
 
     private final Host host;
     private final AuditQueue queue;
@@ -72,7 +74,8 @@ public final class SystemWriters implements AutoCloseable {
         this.events =
                 loop(
                         SystemStreams.EVENTS,
-                        new EventWriter(host.metadata(), host.partitions(), source));
+                        new EventWriter(
+                                host.metadata(), host.partitions(), host.buffers(), source));
         MetricsWriter samples =
                 new MetricsWriter(figures, producer(SystemStreams.METRICS), source, nanoTime);
         this.loops = List.of(audit, events, loop(SystemStreams.METRICS, samples));
@@ -130,6 +133,7 @@ public final class SystemWriters implements AutoCloseable {
     private NodeProducer producer(QualifiedName name) {
         return new NodeProducer(
                 use::producerId,
+                host.buffers(),
                 call -> {
                     ObjectId stream =
                             Objects.requireNonNull(host.metadata().get().stream(name)).id();

@@ -19,6 +19,7 @@ import io.hadron.server.audit.AuditLine;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.metrics.NodeFigures;
 import io.hadron.server.metrics.NodeFigures.Row;
+import io.hadron.server.network.PooledBuffers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -41,7 +42,8 @@ class WritersTest {
     private long ids;
     private long nanos;
     private long records;
-    private final NodeProducer producer = new NodeProducer(() -> ++ids, this::lead);
+    private final PooledBuffers buffers = new PooledBuffers(1);
+    private final NodeProducer producer = new NodeProducer(() -> ++ids, buffers, this::lead);
     private final AuditQueue queue = new AuditQueue(() -> Instant.EPOCH, () -> nanos, log::add);
     private final AuditWriter audit = new AuditWriter(queue, producer, SOURCE);
 
@@ -53,6 +55,7 @@ class WritersTest {
                         + "+"
                         + call.batch().count());
         if (!failures.isEmpty()) {
+            call.release().run();
             call.answer().failed(Failures.of(failures.remove(), "planned"));
             return;
         }
@@ -60,6 +63,7 @@ class WritersTest {
         while (reader.next()) {
             written.add(new String(reader.record().copyValue(), StandardCharsets.UTF_8));
         }
+        call.release().run();
         call.answer().acked(0, 1, false);
     }
 
@@ -71,6 +75,20 @@ class WritersTest {
     private void fail(WriterLoop.Round round, ErrorCode code) {
         failures.add(code);
         assertThatThrownBy(round::run).isInstanceOf(RequestFailure.class);
+    }
+
+    @Test
+    void batchesStayOffTheHeapAndWaitForAFullPool() throws Exception {
+        change("a");
+        audit.run();
+        assertThat(buffers.heldBytes()).isPositive();
+        assertThat(buffers.usedBytes()).isZero();
+
+        change("b");
+        NodeProducer starved = new NodeProducer(() -> 9, new PooledBuffers(1, 0), this::lead);
+        AuditWriter waiting = new AuditWriter(queue, starved, SOURCE);
+        assertThatThrownBy(waiting::run).isInstanceOf(RequestFailure.class);
+        assertThat(waiting.waiting()).isEqualTo(1);
     }
 
     @Test
