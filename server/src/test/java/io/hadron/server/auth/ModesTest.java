@@ -10,6 +10,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Revoked;
+import io.hadron.proto.wire.SecurityResponse;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -113,6 +114,14 @@ class ModesTest {
             until(() -> second.page("/ready", "").matches("(?s)503.*maxStale.*"));
             assertFailure(viewing.ask(Method.WHO_AM_I, null), ErrorCode.NOT_READY, "maxStale");
             assertThat(operating.whoAmI().getCaller()).isEqualTo("token:operator");
+            until(() ->
+                    operating
+                            .call(Method.SECURITY_STATUS, null, SecurityResponse.parser())
+                            .getNodesList()
+                            .getLast()
+                            .getWarningsList()
+                            .stream()
+                            .anyMatch(finding -> finding.getText().contains("maxStale")));
         }
     }
 }
