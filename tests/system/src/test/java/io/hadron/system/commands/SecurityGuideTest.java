@@ -56,7 +56,7 @@ class SecurityGuideTest {
                 }
             }
         }
-        assertThat(shell().run("peek", "orders", "--values").out().lines())
+        assertThat(shell().run("peek", "orders", "--values", "--timeout", "1m").out().lines())
                 .containsExactly("first", "second", "third", "fourth");
     }
 
@@ -75,7 +75,8 @@ class SecurityGuideTest {
                             .start("command");
             assertThat(command.awaitExit(Duration.ofMinutes(2))).as(command.log()).isZero();
         } else if (line.startsWith("hadron ")) {
-            CliRun run = shell().run(Arrays.copyOfRange(words, 1, words.length));
+            String patient = line.contains("--timeout") ? parts[0] : parts[0] + " --timeout 1m";
+            CliRun run = shell().run(patient.substring("hadron ".length()).split(" "));
             String[] result = parts.length == 1 ? new String[] {""} : parts[1].split(": ", 2);
             assertThat(run.code())
                     .as("%s: %s%s", line, run.out(), run.err())
