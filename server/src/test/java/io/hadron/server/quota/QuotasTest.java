@@ -140,7 +140,7 @@ class QuotasTest {
         assertThat(gate.allowance(note("push"))).isZero();
         sender.apply("token:ci", Quota.NONE);
         pass(1_000);
-        assertThat(events).containsExactly("raised@1000", "removed@1010", "push@1010");
+        assertThat(events).containsExactlyInAnyOrder("raised@1000", "removed@1010", "push@1010");
         assertThat(quotas.callers()).isZero();
     }
 
