@@ -253,7 +253,7 @@ final class ReplicaNode {
         if (running == null) {
             return;
         }
-        if (!running.arrivals.takes(bytes.size())) {
+        if (bytes.size() > 0 && !running.arrivals.takes(bytes.size())) {
             bytes.release(); // the connection has no memory for it
             return;
         }
