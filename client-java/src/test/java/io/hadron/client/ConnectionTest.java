@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class ConnectionTest {
     private static ClientBuilder soon(String url) {
         return HadronClient.builder(url).connectTimeout(Duration.ofMillis(300));

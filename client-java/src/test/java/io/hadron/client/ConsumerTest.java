@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class ConsumerTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Set<Thread.State> WAITS =

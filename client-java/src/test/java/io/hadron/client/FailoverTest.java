@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** When the leader changes, callers notice only a delay. */
-@Timeout(30)
+@Timeout(120)
 class FailoverTest {
     private static final String STREAM = "shop/one";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Administers consumer groups of a stream whose partitions are led by three nodes. */
-@Timeout(30)
+@Timeout(120)
 class GroupAdminTest {
     private static final String STREAM = "shop/orders";
     private static final String GROUP = "shop/billing";

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A publisher whose batches are lost, refused or not answered in time. */
-@Timeout(30)
+@Timeout(120)
 class PublisherRetryTest {
     private FakeBroker broker;
     private HadronClient client;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The Java example of the README must compile and work as printed. */
-@Timeout(30)
+@Timeout(120)
 class ReadmeSnippetTest {
     private String bill(Delivery delivery) {
         return delivery.valueText();

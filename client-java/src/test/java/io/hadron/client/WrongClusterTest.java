@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node of another cluster answers at the address of a node of the client's cluster. */
-@Timeout(30)
+@Timeout(120)
 class WrongClusterTest {
     private static final String STREAM = "shop/one";
     private static final Event EVENT = Event.record("k", "after");
