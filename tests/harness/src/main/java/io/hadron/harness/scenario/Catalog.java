@@ -32,6 +32,9 @@ public final class Catalog {
         all.addAll(ControllerScenarios.all());
         all.addAll(MembershipScenarios.all());
         all.addAll(NetworkScenarios.all());
+        all.addAll(TwoNamespaces.all());
+        all.addAll(TlsFaults.all());
+        all.addAll(WrongLogins.all());
         all.addAll(Upgrades.all());
         all.addAll(TransactionScenarios.all());
         all.addAll(OutTableScenarios.all());
