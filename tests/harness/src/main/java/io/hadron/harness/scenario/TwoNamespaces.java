@@ -66,8 +66,9 @@ final class TwoNamespaces {
                 .forEach((name, roles) ->
                         stage.client().admin().access().createUser(userOf(name), password, roles));
         for (int round = 0; round < trial.rounds(); round++) {
+            int turn = round;
             for (Credential credential : Credential.values()) {
-                runMatrix(credential, round + credential.ordinal());
+                runMatrix(credential, turn++);
             }
             compareTimes(node(round));
         }
