@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Has the JDK check a node's certificate, and names the cause of a refusal in plain words. */
 final class CertificateCheck extends X509ExtendedTrustManager {
+    private static final String NODE_KEY_ISSUER = "CN=hadron-node";
     private static final String RENEW =
             "Check this machine's clock, or renew the node's certificate (hadron certs create).";
 
@@ -96,6 +97,12 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     private Refusal untrusted(X509Certificate[] chain, Exception failure) {
+        if (chain[0].getIssuerX500Principal().getName().equals(NODE_KEY_ISSUER)) {
+            return new Refusal(
+                    "is a node key: this port is only for other nodes",
+                    "Use the node's listen.port in the URL.",
+                    failure);
+        }
         for (X509Certificate issuer : chain) {
             String dates = Certificates.dateProblem(issuer, Instant.now());
             if (dates != null) {

@@ -188,7 +188,7 @@ final class UnfitConnections {
         for (Entrance entrance : List.of(Entrance.PEER, Entrance.CONTROLLER)) {
             expectNoConnection(
                     plainClient(entrance.port(node)), "the " + entrance + " port, plain");
-            expectNoConnection(ports.client(entrance.port(node)), "the " + entrance + " port");
+            expectRefused(ports.client(entrance.port(node)), "is a node key");
         }
         List<Integer> seen =
                 Downgrades.firstBytes(
@@ -203,7 +203,6 @@ final class UnfitConnections {
         HadronException failure =
                 failureOf(client.token(secured.adminToken()).connectTimeout(BRIEFLY));
         expect(failure != null, "a client connects to " + where);
-        trial.say(where + ": " + failure);
     }
 
     void expectRefused(ClientBuilder client, String cause) {
