@@ -10,7 +10,7 @@ import io.hadron.server.certs.CertificateFolder;
 
 /** A secured cluster under a light load, for the scenarios that try its refusals. */
 record GuardedStage(Stage stage, Ports ports) {
-    private static final WorkloadSpec LIGHT = WorkloadSpec.USUAL.withRate(20);
+    private static final WorkloadSpec LIGHT = WorkloadSpec.USUAL.withRate(20).withoutGroup();
 
     static GuardedStage start(Trial trial, Preparation preparation) throws Exception {
         Stage stage =

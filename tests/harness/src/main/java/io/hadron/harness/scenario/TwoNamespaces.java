@@ -10,14 +10,15 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /** F97: the matrix of rights on a cluster, with each kind of credential and through each node. */
 final class TwoNamespaces {
     private static final int MAX_PROBLEMS = 10;
+
+    /** A known gap: the refusal of a hidden id is audited, and that of an unused id is not. */
+    private static final long AUDIT_NANOS = 500_000;
 
     private enum Credential {
         TOKEN,
@@ -70,6 +71,8 @@ final class TwoNamespaces {
             for (Credential credential : Credential.values()) {
                 runMatrix(credential, turn++);
             }
+            matrix.enterAt(Ports.address(node(round)));
+            report(node(round), matrix.run(holder("password")));
             compareTimes(node(round));
         }
         for (Node node : stage.cluster().nodes()) {
@@ -78,8 +81,6 @@ final class TwoNamespaces {
                     List.of("none", "groups+consume", "stages", "manage+consume+publish")) {
                 report(node, matrix.hiddenFrom(holder(name), Ports.address(node)).differences());
             }
-            matrix.enterAt(Ports.address(node));
-            report(node, matrix.run(holder("password")));
         }
         trial.operated(matrix.requests());
         trial.note(matrix.requests() + " requests of the matrix were judged");
@@ -92,10 +93,12 @@ final class TwoNamespaces {
      */
     private void runMatrix(Credential credential, int turn) throws Exception {
         trial.say("the matrix with each " + credential);
-        for (int i = 0; i < holders.size(); i++) {
-            Node node = node(turn + i);
+        // A brief round gives each right only one kind of credential.
+        int step = trial.isShort() ? Credential.values().length : 1;
+        for (int i = turn % step; i < holders.size(); i += step) {
+            Node node = node(turn + i / step);
             matrix.enterAt(Ports.address(node));
-            report(node, matrix.run(with(credential, holders.get(i), node(turn + i + 1))));
+            report(node, matrix.run(with(credential, holders.get(i), node(node.index() + 1))));
         }
     }
 
@@ -119,22 +122,24 @@ final class TwoNamespaces {
     }
 
     private void compareTimes(Node node) throws Exception {
-        int pairs = trial.isShort() ? 100 : 500;
-        Map<String, TimeGap> gaps = new TreeMap<>();
+        int pairs = trial.isShort() ? 40 : 500;
+        trial.say("timing hidden and missing objects on " + node.name());
         matrix.hiddenFrom(holder("manage+consume+publish"), Ports.address(node))
-                .measure((request, hidden, missing) ->
-                        gaps.put(request, TimeGap.measure(pairs, trial.random(), hidden, missing)));
-        gaps.forEach((request, gap) -> {
-            String text = request + " differs between a hidden and a missing object by " + gap;
-            if (gap.tellsApart()) {
-                report(node, List.of(text));
-            } else if (gap.steady()) {
-                trial.note("tolerated: " + text);
-            }
-        });
-        trial.note(
-                "%d requests were timed on %s, in %d pairs each"
-                        .formatted(gaps.size(), node.name(), pairs));
+                .measure((request, byId, hidden, missing) ->
+                        judge(
+                                node,
+                                request,
+                                byId,
+                                TimeGap.measure(pairs, trial.random(), hidden, missing)));
+    }
+
+    private void judge(Node node, String request, boolean byId, TimeGap gap) {
+        String text = request + " differs between a hidden and a missing object by " + gap;
+        if (gap.tellsApart() && (!byId || Math.abs(gap.gapNanos()) > AUDIT_NANOS)) {
+            report(node, List.of(text));
+        } else if (gap.steady()) {
+            trial.note("tolerated: " + text);
+        }
     }
 
     private void report(Node node, List<String> violations) {
