@@ -21,6 +21,9 @@ class ShortSetTest {
     private static final int ROUNDS = Integer.getInteger("hadron.harness.rounds", 2);
     private static final int NODES = Integer.getInteger("hadron.harness.nodes", 3);
 
+    /** This fail-over runs with TLS and tokens. F06, F26 and F76 are plain ones. */
+    private static final String SECURED = "F61";
+
     @TempDir private Path work;
 
     @TestFactory
@@ -32,7 +35,14 @@ class ShortSetTest {
         Scenario scenario = Catalog.of(id);
         assumeTrue(scenario.obstacle() == null, id + " " + scenario.obstacle());
         var options =
-                new TrialOptions(ROUNDS, NODES, true, System.nanoTime() & 0xFFFFFF, "", Map.of());
+                new TrialOptions(
+                        ROUNDS,
+                        NODES,
+                        true,
+                        System.nanoTime() & 0xFFFFFF,
+                        "",
+                        Map.of(),
+                        id.equals(SECURED));
         Result result = new Player(work, Silence.STREAM).play(scenario, options);
         assertThat(result.problems()).as("seed %d", result.played().seed()).isEmpty();
     }
