@@ -6,7 +6,6 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.admin.TransactionInfo.Phase;
 import io.hadron.fixtures.proxy.LinkKind;
 import io.hadron.harness.cluster.ClusterOptions;
-import io.hadron.harness.cluster.ClusterView;
 import io.hadron.harness.cluster.Contact;
 import io.hadron.harness.cluster.Node;
 import io.hadron.harness.workload.Recorder;
@@ -23,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One round of F96: revokes a token that clients of all nodes use. In every second round, one node
- * is cut off from the cluster controller. A bystander with the same role must go on, and its
+ * is cut off from the cluster controller. A bystander with the same role keeps its access, and its
  * records feed the subscriptions of the revoked token.
  */
 final class Revocations {
-    /** Leaves time to depose the node behind the cut, and for a revocation that waits for it. */
+    /** Leaves time for a revocation that waits for the node behind the cut. */
     private static final Duration MAX_STALE = Duration.ofSeconds(20);
 
     /** Longer than the five seconds that X5 allows. */
@@ -89,11 +88,14 @@ final class Revocations {
         Cut cut = withCut ? cutOff() : null;
 
         RevocationChecker checker = revoke(cut, silent);
-        awaitPhase(open, Phase.ROLLED_BACK, Duration.ofSeconds(5));
+
         if (cut != null) {
             outlast(cut);
         }
+        awaitPhase(open, Phase.ROLLED_BACK, Duration.ofSeconds(5));
         Thread.sleep(WATCHED);
+        stage.cluster().network().heal();
+        stage.awaitWhole();
         awaitServed(bystander, "the bystander");
 
         for (TokenLoad holder : holders) {
@@ -115,34 +117,20 @@ final class Revocations {
         return checker;
     }
 
-    private Cut cutOff() throws InterruptedException {
+    private Cut cutOff() {
         trial.say(victim.name() + " is cut off from the cluster controller");
         for (int other : stage.cluster().others(victim.index())) {
             stage.cluster().network().cut(victim.index(), other, LinkKind.CONTROLLER);
         }
-        var cut = new Cut(victim.index(), Recorder.now(), MAX_STALE);
-        var view = new ClusterView(stage.cluster(), admin);
-        trial.expect(
-                Stage.await(PATIENCE, () -> view.ledBy(victim, TokenLoad.STREAM).isEmpty()),
-                victim.name() + " is still a leader");
-        return cut;
+        return new Cut(victim.index(), Recorder.now(), MAX_STALE);
     }
 
-    /** Keeps the cut until the node has refused for a while. The bystander must find the others. */
+    /** Waits until the node behind the cut must refuse. */
     private void outlast(Cut cut) throws InterruptedException {
-        Thread.sleep(WATCHED.plusNanos((cut.deadline() - Recorder.now()) * 1_000));
+        Thread.sleep(Duration.ofNanos((cut.deadline() - Recorder.now()) * 1_000));
         trial.expect(
-                victim.log().contains("security.maxStale"),
+                Stage.await(WATCHED, () -> victim.log().contains("security.maxStale")),
                 victim.name() + " does not log why it refuses");
-        awaitNone(
-                PATIENCE,
-                "V1: the bystander is not served by the other nodes",
-                () ->
-                        bystander.idleSince(cut.deadline()).entrySet().stream()
-                                .filter(idle -> !idle.getKey().isLocal())
-                                .toList());
-        stage.cluster().network().heal();
-        stage.awaitWhole();
     }
 
     private void awaitServed(TokenLoad load, String who) throws InterruptedException {

@@ -20,7 +20,7 @@ public record RevocationChecker(long called, long answered, @Nullable Cut cut) {
     /** A node looks at the age of its metadata twice a second. */
     private static final Duration TICKS = Duration.ofSeconds(1);
 
-    /** A node without the cluster controller, from the time {@code since}. It leads nothing. */
+    /** A node without the cluster controller, from the time {@code since}. */
     public record Cut(int node, long since, Duration maxStale) {
         /** Returns the time from which the node must refuse. */
         public long deadline() {
@@ -60,8 +60,9 @@ public record RevocationChecker(long called, long answered, @Nullable Cut cut) {
                 : null;
     }
 
+    /** The node still reaches its peers, so it stays a leader, also for clients of other nodes. */
     private boolean isBehindCut(TokenUse use) {
-        return cut != null && use.node() == cut.node() && use.kind().isLocal();
+        return cut != null && (use.node() == cut.node() || !use.kind().isLocal());
     }
 
     /** Returns the measured times, for the report. */

@@ -50,8 +50,8 @@ public final class TokenLoad implements AutoCloseable {
             """;
 
     private static final int PARTITIONS = 3;
-    private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final Duration RETRY = Duration.ofMillis(500);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final String name;
     private final int node;

@@ -18,7 +18,7 @@ public record TokenUse(Kind kind, int node, long begun, long ended) {
         NEW_CONNECTION;
 
         /** Returns true if the client's own node serves it, and false if a leader does. */
-        public boolean isLocal() {
+        boolean isLocal() {
             return this == TOPIC_MESSAGE || this == NEW_CONNECTION;
         }
     }

@@ -15,7 +15,7 @@ class RevocationCheckerTest {
     private static final RevocationChecker CUT =
             new RevocationChecker(
                     10_000_000, 11_000_000, new Cut(2, 8_000_000, Duration.ofSeconds(20)));
-    private static final TokenUse UNDER_WAY = use(Kind.PUBLISH, 0, 10_900, 11_200);
+    private static final TokenUse UNDER_WAY = use(Kind.NEW_CONNECTION, 0, 10_900, 11_200);
     private static final TokenUse STALE = use(Kind.TOPIC_MESSAGE, 2, 27_000, 27_100);
 
     private static TokenUse use(Kind kind, int node, long begunMs, long endedMs) {
@@ -52,12 +52,12 @@ class RevocationCheckerTest {
     @Test
     void aNodeIgnoresMaxStale() {
         assertFinds(CUT, "21001 ms after the cut", use(Kind.NEW_CONNECTION, 2, 29_001, 29_002));
+        assertFinds(CUT, "PUBLISH", use(Kind.PUBLISH, 0, 29_001, 29_002));
     }
 
     @Test
-    void aCutExcusesNoOtherNodeAndNoLeader() {
+    void aCutExcusesNoOtherNode() {
         assertFinds(CUT, "node-1", STALE, use(Kind.TOPIC_MESSAGE, 0, 12_000, 12_001));
-        assertFinds(CUT, "PUBLISH", STALE, use(Kind.PUBLISH, 2, 12_000, 12_001));
     }
 
     @Test
