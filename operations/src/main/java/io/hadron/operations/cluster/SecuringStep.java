@@ -41,14 +41,15 @@ final class SecuringStep {
             return AFTER_UNDO;
         }
         // Strangers could create tokens until the last node was in required.
-        if (!status.anonymous().isEmpty()) {
-            return "revoke the listed tokens and delete the listed users that you do not know";
-        }
+        String last =
+                status.anonymous().isEmpty()
+                        ? "nothing: the cluster is secured"
+                        : "nothing, if you know all listed tokens and users; otherwise revoke or delete them";
         return status.nodes().stream()
                 .flatMap(node -> node.warnings().stream())
                 .map(SecurityStatus.Warning::advice)
                 .findFirst()
-                .orElse("nothing: the cluster is secured");
+                .orElse(last);
     }
 
     private static String fromMixed(SecurityStatus status, String mixed) {

@@ -6,6 +6,7 @@ import io.hadron.client.admin.SecurityStatus;
 import io.hadron.client.admin.SecurityStatus.Caller;
 import io.hadron.client.admin.SecurityStatus.Node;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,28 @@ class SecuringStepTest {
 
         assertThat(SecuringStep.next(new SecurityStatus(true, secured, nodes, true, List.of(), 0)))
                 .contains(step);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, renew", "false, 'nothing, if you know'"})
+    void tokensFromTheOpenTimeHideNoOtherStep(boolean warns, String step) {
+        var warning = new SecurityStatus.Warning("the certificate expires", "renew it");
+        Node node =
+                new Node(
+                        "1",
+                        "required",
+                        "",
+                        true,
+                        warns ? List.of(warning) : List.of(),
+                        List.of(),
+                        0);
+        var token = new SecurityStatus.Credential("token:ops", List.of("admin"), Instant.EPOCH);
+
+        assertThat(
+                        SecuringStep.next(
+                                new SecurityStatus(
+                                        true, true, List.of(node), true, List.of(token), 0)))
+                .startsWith(step);
     }
 
     @ParameterizedTest
