@@ -104,11 +104,7 @@ record SecureAnswers(
         if (member.profile().versions().level() < FeatureLevel.ACCESS) {
             throw new IOException("it runs an older version");
         }
-        NodeSecurity answer = node.cluster().security(member);
-        if (answer.getNode() != member.id().value()) {
-            throw new IOException("node " + answer.getNode() + " answers at its address");
-        }
-        return answer;
+        return node.cluster().security(member);
     }
 
     private static NodeSecurity read(

@@ -36,6 +36,7 @@ public final class ClusterMember implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final PeerDispatch dispatch;
     private final IsolationWatch isolation = new IsolationWatch();
+    private final NodeCalls calls = new NodeCalls();
     private volatile @Nullable MemberParts parts;
 
     public ClusterMember(
@@ -61,6 +62,11 @@ public final class ClusterMember implements AutoCloseable {
     /** Sets the receiver of the messages about system streams. It must return at once. */
     public void onSystemFlush(BiConsumer<NodeId, SystemFlush> receiver) {
         dispatch.flushes = receiver;
+    }
+
+    /** Sets the receiver of other members' requests. Until then they are refused. */
+    public void onCall(NodeCalls.Receiver receiver) {
+        calls.receiver = receiver;
     }
 
     /** Returns a live view of the cluster, which asks other nodes through the given ports. */
@@ -92,7 +98,7 @@ public final class ClusterMember implements AutoCloseable {
         ClusterDuties duties = new ClusterDuties(controller, sync, sizes, failover::isDeposing);
         parts =
                 new MemberParts(
-                        network, controller, failover, survey, sync, stopped, sizes, duties);
+                        network, controller, failover, survey, sync, stopped, sizes, duties, calls);
 
         duties.start();
         every(CHECK_MS, failover::findCutOffs);

@@ -15,7 +15,8 @@ record MemberParts(
         SyncSurvey sync,
         StoppedGroups stopped,
         ReplicaSizes sizes,
-        ClusterDuties duties) {
+        ClusterDuties duties,
+        NodeCalls calls) {
     FailureWatch watch() {
         return failover.watch();
     }

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
 import io.hadron.core.cluster.placement.Rebalancer;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.proto.frame.Method;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberSight implements ClusterSight {
     private static final long ENDS_MS = 2_000;
+    private static final long CONNECTION_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final NodeId self;
     private final GroupTraffic groups;
@@ -154,6 +159,37 @@ final class MemberSight implements ClusterSight {
     }
 
     private <A extends MessageLite> A ask(
+            NodeInfo node, Method method, MessageLite request, Parser<A> answer)
+            throws IOException {
+        if (node.profile().versions().level() < FeatureLevel.ACCESS) {
+            return askAtBrokerPort(node, method, request, answer);
+        }
+        MemberParts known = parts.get();
+        if (known == null || !awaitConnection(known, node)) {
+            throw new IOException("no connection to its peer port");
+        }
+        return answer.parseFrom(
+                known.calls()
+                        .call(
+                                node.id(),
+                                method.name(),
+                                request.toByteString(),
+                                call -> known.network().send(node.id(), call)));
+    }
+
+    /** A node that has just started counts as up a moment before it is connected. */
+    private static boolean awaitConnection(MemberParts known, NodeInfo node) {
+        long deadline = System.nanoTime() + (node.isUp() ? CONNECTION_NANOS : 0);
+        while (!known.network().isUp(node.id())) {
+            if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
+    }
+
+    private <A extends MessageLite> A askAtBrokerPort(
             NodeInfo node, Method method, MessageLite request, Parser<A> answer)
             throws IOException {
         String address = node.profile().address();

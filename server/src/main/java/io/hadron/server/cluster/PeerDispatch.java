@@ -67,6 +67,7 @@ final class PeerDispatch implements PeerEvents {
         if (known != null) {
             known.stopped().down(node);
             known.sizes().down(node);
+            known.calls().down(node);
         }
     }
 
@@ -107,6 +108,13 @@ final class PeerDispatch implements PeerEvents {
             case BATCH_PART -> couriers.received(from, message.getBatchPart());
             case BATCH_ANSWER -> couriers.received(from, message.getBatchAnswer());
             case SYSTEM_FLUSH -> flushes.accept(from, message.getSystemFlush());
+            case CALL ->
+                    known.calls()
+                            .called(
+                                    from,
+                                    message.getCall(),
+                                    back -> known.network().send(from, back));
+            case ANSWER -> known.calls().answered(from, message.getAnswer());
             case MESSAGE_NOT_SET ->
                     LOG.debug("node {} sends a message that only newer versions know", from);
         }

@@ -109,6 +109,7 @@ public final class HadronNode implements AutoCloseable {
         awaitPartitions(identity);
         access.watchAdminToken(identity.self(), controller);
         parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));
+        groups.member().onCall(new MemberRequests(api));
         serve(gate);
         startHousekeeping(storage);
         sampleGroups(identity, peers);

@@ -73,6 +73,8 @@ class ModesTest {
         settings.put("HADRON_PEER_PORT", Integer.toString(LocalPorts.free()));
         if (founder != null) {
             settings.put("HADRON_CLUSTER_JOIN", "127.0.0.1:" + founder.port());
+            // As in containers, the founder cannot reach the address for clients.
+            settings.put("HADRON_LISTEN_ADVERTISED_PORT", Integer.toString(LocalPorts.free()));
         }
         return SecuredNode.start(directory.resolve(name), settings);
     }
@@ -91,6 +93,11 @@ class ModesTest {
                     first.token("again", "viewer");
                     return admin.revoke("again").getSilentNodesCount() == 0;
                 });
+                until(() ->
+                        admin.call(Method.SECURITY_STATUS, null, SecurityResponse.parser())
+                                .getNodes(1)
+                                .getSilence()
+                                .isEmpty());
             }
             first.token("late", "viewer");
             Revoked revoked = admin.revoke("late");

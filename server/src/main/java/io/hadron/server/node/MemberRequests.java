@@ -1,0 +1,62 @@
+package io.hadron.server.node;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Identity;
+import io.hadron.control.session.Reply;
+import io.hadron.core.model.NodeId;
+import io.hadron.proto.wire.peer.NodeAnswer;
+import io.hadron.proto.wire.peer.NodeCall;
+import io.hadron.server.api.AccessOperations;
+import io.hadron.server.api.AdminOperations;
+import io.hadron.server.api.Api;
+import io.hadron.server.api.ApiConnection;
+import io.hadron.server.api.Input;
+import io.hadron.server.api.Operation.Unary;
+import io.hadron.server.api.SecureOperations;
+import io.hadron.server.cluster.NodeCalls;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Passes the requests of other members to the door. The peer handshake has authenticated them. */
+record MemberRequests(Api api) implements NodeCalls.Receiver {
+    private static final List<Unary<?, ?>> OPERATIONS =
+            List.of(
+                    AdminOperations.BACKLOG,
+                    AccessOperations.ACCESS_SYNC,
+                    SecureOperations.SECURITY_NODE);
+
+    @Override
+    public void run(NodeId from, NodeCall call, Consumer<NodeAnswer.Builder> reply) {
+        for (Unary<?, ?> operation : OPERATIONS) {
+            if (operation.name().equals(call.getOperation())) {
+                start(operation, from, call, reply);
+                return;
+            }
+        }
+        reply.accept(NodeCalls.failure("it runs an older version"));
+    }
+
+    private <Q extends MessageLite, A extends MessageLite> void start(
+            Unary<Q, A> operation, NodeId from, NodeCall call, Consumer<NodeAnswer.Builder> reply) {
+        Q request;
+        try {
+            request = operation.parser().parseFrom(call.getRequest());
+        } catch (InvalidProtocolBufferException e) {
+            reply.accept(NodeCalls.failure("the request is malformed"));
+            return;
+        }
+        ApiConnection connection =
+                api.connect(new Caller(0, "node " + from, "peer port", Identity.NODE));
+        Consumer<NodeAnswer.Builder> finish = reply.andThen(_ -> connection.close());
+        connection.call(
+                operation,
+                Input.of(request),
+                Reply.of(
+                        answer ->
+                                finish.accept(
+                                        NodeAnswer.newBuilder().setResponse(answer.toByteString())),
+                        failure -> finish.accept(NodeCalls.failure(failure.getMessage()))));
+    }
+}
