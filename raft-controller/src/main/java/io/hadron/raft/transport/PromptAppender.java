@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>It sends a commit at once. Ratis sends it with the next entry or heartbeat, up to half an
  *       election timeout later.
+ *   <li>It sends the heartbeat that a read waits for at once. Ratis may send it before the read has
+ *       noted the next call id, and the read then waits for the following one.
  *   <li>It keeps a signal that arrives just before the wait for it.
  *   <li>It sends entries to a follower that lacks exactly the first entry in the log. Ratis sends
  *       neither entries nor a snapshot, because the entry before is gone (RATIS-2500).
@@ -44,6 +46,11 @@ final class PromptAppender extends GrpcLogAppender {
     /** The highest commit index that was sent to the follower. */
     private volatile long told = -1;
 
+    /** A read waits for the reply to this call, or to a later one. */
+    private volatile long awaitedCall = -1;
+
+    private volatile long lastCall = -1;
+
     private final KeptSignal signal = new KeptSignal(this);
     private volatile boolean installing;
     private long seenMatch = -1;
@@ -63,6 +70,7 @@ final class PromptAppender extends GrpcLogAppender {
             throws RaftLogIOException {
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request != null) {
+            lastCall = callId;
             // A follower accepts a commit index only up to the last entry that this message covers.
             long shown =
                     (request.hasPreviousLog() ? request.getPreviousLog().getIndex() : 0)
@@ -72,9 +80,18 @@ final class PromptAppender extends GrpcLogAppender {
         return request;
     }
 
+    /** Ratis asks for the next call id only for a read. */
+    @Override
+    public long getCallId() {
+        long next = super.getCallId();
+        awaitedCall = next;
+        notifyLogAppender();
+        return next;
+    }
+
     @Override
     public long getHeartbeatWaitTimeMs() {
-        return owesCommit() ? 0 : super.getHeartbeatWaitTimeMs();
+        return lastCall < awaitedCall || owesCommit() ? 0 : super.getHeartbeatWaitTimeMs();
     }
 
     private boolean owesCommit() {
