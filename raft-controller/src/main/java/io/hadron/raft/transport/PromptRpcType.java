@@ -62,6 +62,7 @@ public final class PromptRpcType implements RpcType {
             }
             LeaderParts.replace(state, follower.getId());
             LeaderParts.begin(server, state, follower);
+            ConfirmedReads.require(state);
             return new PromptAppender(server, state, follower);
         }
     }

@@ -65,6 +65,21 @@ class ControllerClusterTest {
     }
 
     @Test
+    void aRepeatedReadNeedsAMajorityToo() throws Exception {
+        try (Cut cut = new Cut();
+                ControllerCluster cluster =
+                        ControllerCluster.of(dir, ControllerCluster.CALM, 3, 0)) {
+            var leader = cluster.controller(cluster.leader());
+            cluster.assertEqualStates();
+            leader.fresh().toCompletableFuture().get();
+
+            cut.all();
+
+            assertThat(leader.fresh()).failsWithin(Duration.ofSeconds(1));
+        }
+    }
+
+    @Test
     void aVoterThatIsAloneDoesNotWaitForOthers() throws Exception {
         Timing patient = new Timing(Duration.ofSeconds(30), Duration.ofSeconds(10));
         try (ControllerCluster cluster = new ControllerCluster(dir, patient)) {
