@@ -75,8 +75,10 @@ final class GroupAnswers {
         GroupListResponse.Builder response = GroupListResponse.newBuilder();
         for (GroupInfo group : metadata.get().groups()) {
             String namespace = group.name().namespace().value();
-            if ((request.getNamespace().isEmpty() || request.getNamespace().equals(namespace))
-                    && guard.shows(group)) {
+            // The right comes first, or the time would tell whether a hidden name exists.
+            if (guard.shows(group)
+                    && (request.getNamespace().isEmpty()
+                            || request.getNamespace().equals(namespace))) {
                 response.addGroups(info(group));
             }
         }

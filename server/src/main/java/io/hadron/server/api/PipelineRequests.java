@@ -174,10 +174,11 @@ final class PipelineRequests {
         PipelineFindResponse.Builder response = PipelineFindResponse.newBuilder();
         for (PipelineInfo pipeline : view.pipelines()) {
             SchemaObject.StreamInfo input = view.stream(pipeline.streamId());
+            // The right comes first, or the time would tell whether a hidden name exists.
             if (input != null
+                    && guard.shows(pipeline)
                     && matches(request.getNamespace(), pipeline.ref().namespace())
-                    && matches(request.getName(), pipeline.ref().name())
-                    && guard.shows(pipeline)) {
+                    && matches(request.getName(), pipeline.ref().name())) {
                 response.addPipelines(
                         PipelineHead.newBuilder()
                                 .setId(pipeline.id().value())

@@ -228,11 +228,12 @@ final class SchemaAnswers {
             boolean hidden =
                     namespace.equals(NamespaceName.SYSTEM.value())
                             && request.getNamespace().isEmpty();
+            // The right comes first, or the time would tell whether a hidden name exists.
             if (!hidden
                     && matches(request.getKind(), ref.kind().text())
+                    && guard.shows(object)
                     && (ref.kind().isAccess() || matches(request.getNamespace(), namespace))
-                    && matches(request.getName(), ref.name())
-                    && guard.shows(object)) {
+                    && matches(request.getName(), ref.name())) {
                 response.addObjects(info(object));
             }
         }
