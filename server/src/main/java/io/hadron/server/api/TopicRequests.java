@@ -12,6 +12,7 @@ import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.Outcome;
 import io.hadron.proto.wire.TopicAskRequest;
 import io.hadron.proto.wire.TopicDone;
 import io.hadron.proto.wire.TopicOpenRequest;
@@ -106,6 +107,7 @@ final class TopicRequests {
         }
         Failure partly =
                 refusal.toBuilder()
+                        .setOutcome(Outcome.UNKNOWN)
                         .setMessage(
                                 refusal.getMessage()
                                         + "; only the messages on allowed topics were sent")

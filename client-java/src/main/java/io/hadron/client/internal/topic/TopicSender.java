@@ -251,7 +251,11 @@ final class TopicSender {
                         public void failed(HadronException error) {
                             link.failed(connection, error);
                             lane.notices()
-                                    .tell("topic messages may be lost: " + error.getMessage());
+                                    .tell(
+                                            (error.code() == ErrorCode.FORBIDDEN
+                                                            ? "topic messages were refused: "
+                                                            : "topic messages may be lost: ")
+                                                    + error.getMessage());
                             if (error.retryable() && !connecting) {
                                 pause(error);
                             }
