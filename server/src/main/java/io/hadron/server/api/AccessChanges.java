@@ -130,6 +130,7 @@ record AccessChanges(
             throws RequestFailure, InterruptedException {
         awaitHere(request.getIndex());
         admissions.checkAll();
+        admissions.checkChannels();
         return AccessSyncResponse.getDefaultInstance();
     }
 

@@ -201,6 +201,11 @@ public final class Admissions {
         passes.values().forEach(this::check);
     }
 
+    /** Returns when no channel is open without its right. */
+    void checkChannels() {
+        api.connections().forEach(ApiConnection::checkAgain);
+    }
+
     private void check(Pass pass) {
         synchronized (pass) {
             Failure lapse = pass.lapse(parts.access.get());
