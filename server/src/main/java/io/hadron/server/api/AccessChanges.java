@@ -66,14 +66,15 @@ record AccessChanges(
         ChangeResponse.Builder answer = applied.toBuilder();
         List<Change.Builder> changes =
                 answer.getChangesBuilderList().stream()
-                        .filter(change -> !change.getAction().equals("none"))
                         .filter(change ->
                                 Kind.of(change.getObject().getKind()).orElseThrow().isAccess())
                         .toList();
         if (changes.isEmpty() || config.mode() == SecurityMode.OPEN) {
             return applied;
         }
-        for (String silent : spread(admissions, applied.getVersion()).getSilentNodesList()) {
+        // An unchanged document may repeat an apply that a node has not confirmed.
+        long version = Math.max(applied.getVersion(), metadata.get().version());
+        for (String silent : spread(admissions, version).getSilentNodesList()) {
             changes.forEach(change ->
                     change.addWarnings(
                             "node "

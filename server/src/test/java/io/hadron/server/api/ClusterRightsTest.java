@@ -47,6 +47,10 @@ class ClusterRightsTest {
 
             assertThat(grantNextTopic(first))
                     .anyMatch(warning -> warning.startsWith("node 2 has not confirmed"));
+            grants--;
+            assertThat(grantNextTopic(first))
+                    .as("the unchanged role")
+                    .anyMatch(warning -> warning.startsWith("node 2 has not confirmed"));
         }
     }
 
