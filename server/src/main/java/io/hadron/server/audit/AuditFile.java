@@ -80,10 +80,24 @@ public final class AuditFile implements AutoCloseable {
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} cannot be read, so the audit trail gets a gap: {}", running, e.toString());
             queue.mayHaveLost("the node cannot read the records that it saved before this start");
+            keepUnreadable();
         }
         if (crashed) {
             queue.mayHaveLost(
                     "the node did not stop cleanly; its last records before this start may be missing");
+        }
+    }
+
+    /** The next save would replace records that an operator may still recover. */
+    private void keepUnreadable() {
+        Path kept =
+                running.resolveSibling(
+                        "audit-queue.unreadable-" + System.currentTimeMillis() + ".gz");
+        try {
+            rename(running, kept);
+            LOG.warn("the file is kept as {}", kept);
+        } catch (IOException e) {
+            LOG.warn("{} cannot be kept: {}", running, e.toString());
         }
     }
 

@@ -102,5 +102,8 @@ class AuditFileTest {
 
         start();
         assertThat(write()).singleElement().asString().contains("cannot read");
+        try (var kept = Files.newDirectoryStream(data, "audit-queue.unreadable-*")) {
+            assertThat(kept.iterator().next()).hasBinaryContent(bytes);
+        }
     }
 }
