@@ -51,6 +51,8 @@ public final class AuditQueue implements AuditSink {
     private long logged;
     private long loggedAtLastGap;
     private long dropped;
+    private List<AuditLine> unwrittenGaps = List.of();
+    private long missingInGaps;
 
     private record Queued(long place, AuditLine line) {}
 
@@ -102,7 +104,12 @@ public final class AuditQueue implements AuditSink {
     /** Returns all records that the stream may lack, oldest first. */
     synchronized List<AuditLine> unwritten() {
         List<AuditLine> lines = new ArrayList<>(taken);
-        lines.addAll(gaps());
+        // New lines for unchanged gaps would make the node save the queue every second.
+        if (missingInGaps != dropped + logged) {
+            missingInGaps = dropped + logged;
+            unwrittenGaps = gaps();
+        }
+        lines.addAll(unwrittenGaps);
         Stream.concat(changes.stream(), others.stream())
                 .sorted(Comparator.comparingLong(Queued::place))
                 .forEach(queued -> lines.add(queued.line()));
@@ -129,6 +136,8 @@ public final class AuditQueue implements AuditSink {
         List<AuditLine> next = gaps();
         dropped = 0;
         loggedAtLastGap = logged;
+        missingInGaps = logged;
+        unwrittenGaps = List.of();
         long until = bytes - maxBytes;
         while (size() > 0 && bytes > until) {
             next.add(removeOldest());

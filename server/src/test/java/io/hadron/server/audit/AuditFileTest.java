@@ -92,6 +92,18 @@ class AuditFileTest {
     }
 
     @Test
+    void anUnchangedGapNeedsNoNewSave() {
+        change("a");
+        queue.take(1);
+        queue.putAside();
+
+        List<AuditLine> before = queue.unwritten();
+        assertThat(queue.unwritten()).hasSize(1).isEqualTo(before);
+        write();
+        assertThat(queue.unwritten()).isEmpty();
+    }
+
+    @Test
     void aDamagedFileIsAGap() throws IOException {
         change("a");
         file.close();
