@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 public final class AcceptedHandshake {
     private static final int HEADER_BYTES = 5;
     private static final int MAX_BODY_BYTES = 18 << 10;
-    private static final int MAX_WAITING_BYTES = 1 << 20;
+
+    /** Twice the first window of HTTP/2, which gRPC may fill before it hears from the server. */
+    private static final int MAX_WAITING_BYTES = 128 << 10;
+
     private static final int MAX_ROUNDS = 1_000;
     private static final byte CHANGE_CIPHER_RECORD = 0x14;
     private static final byte ENCRYPTED_RECORD = 0x17;
