@@ -9,6 +9,7 @@ import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.Reader;
 import io.hadron.client.StageOutcome;
@@ -268,7 +269,14 @@ class LeastRightsTest {
             topics.publish("news.open", ORDER);
         }
 
-        assertLacks("topicsSend on the topic news.closed", topics::flush);
+        HadronException failure = (HadronException) catchThrowable(topics::flush);
+        assertThat(failure)
+                .hasMessageContaining("lacks the right topicsSend on the topic news.closed");
+        assertThat(failure.outcome())
+                .isEqualTo(
+                        failure.getMessage().contains("allowed topics were sent")
+                                ? HadronException.Outcome.UNKNOWN
+                                : HadronException.Outcome.DEFINITE);
         await().atMost(LONG).until(() -> heard.size() >= 100);
         assertThat(heard).containsOnly("news.open");
     }
