@@ -40,10 +40,10 @@ public final class StaleWatch {
         }
         boolean stale = ageMs >= limitMs;
         if (stale && !suspended) {
-            suspended = true;
             suspend.accept(
                     Refusals.notReady(
                             "the node has not reached the cluster controller within security.maxStale, and serves only operators"));
+            suspended = true;
             LOG.error("{}", describe(ageMs));
         } else if (!stale && suspended) {
             suspend.accept(null);
