@@ -152,9 +152,9 @@ class AuthenticatorTest {
         cluster.reconnect();
         until(() -> {
             watch.tick();
-            return !watch.isSuspended();
+            return watch.warning() == null;
         });
         assertThat(orders).hasSize(2).last().isNull();
-        assertThat(watch.warning()).isNull();
+        assertThat(watch.isSuspended()).isFalse();
     }
 }

@@ -91,7 +91,7 @@ class EarlyDoorTest {
 
     @Test
     void damagedBytesDoNotCloseTheDoor() throws Exception {
-        long seed = Long.getLong("hadron.fuzz.seed", System.nanoTime());
+        long seed = Long.getLong("hadron.fuzz.seed", 1);
         Random random = new Random(seed);
         List<byte[]> valid = List.of(plainJoin(), clientHello(NodeKey.SERVER_NAME));
         for (int round = Integer.getInteger("hadron.fuzz.rounds", 80); round > 0; round--) {

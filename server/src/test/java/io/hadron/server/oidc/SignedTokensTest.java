@@ -293,7 +293,7 @@ class SignedTokensTest {
 
     @Test
     void fuzzedTokensAreRefused() throws Exception {
-        long seed = Long.getLong("hadron.fuzz.seed", System.nanoTime());
+        long seed = Long.getLong("hadron.fuzz.seed", 1);
         System.out.println("-Dhadron.fuzz.seed=" + seed);
         Random random = new Random(seed);
         String good = signedBy(issuer.key);

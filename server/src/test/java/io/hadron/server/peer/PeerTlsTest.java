@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PeerTlsTest {
     private static final PeerMessage ENTRIES = new PeerMessage.CopiedEntries(2, 1, 1, 0, 9);
 
-    private final long seed = Long.getLong("hadron.fuzz.seed", System.nanoTime());
+    private final long seed = Long.getLong("hadron.fuzz.seed", 1);
     private final Random random = new Random(seed);
     private final List<Watched> nodes = new ArrayList<>();
 

@@ -86,7 +86,7 @@ class SlowedClientsTest {
     private void connect(String fields) {
         quota(fields);
         slow =
-                HadronClient.builder(node.url())
+                node.builder()
                         .token(node.token(name, name))
                         .eventLoops(1)
                         .onNotice(notices::add)

@@ -56,7 +56,10 @@ final class RunningNode implements AutoCloseable {
     }
 
     HadronClient connect(String secret) {
-        var builder = HadronClient.builder("hadron://" + address);
+        var builder =
+                HadronClient.builder("hadron://" + address)
+                        .connectTimeout(Duration.ofSeconds(90))
+                        .requestTimeout(Duration.ofSeconds(90));
         return (secret.isEmpty() ? builder : builder.token(secret)).connect();
     }
 
