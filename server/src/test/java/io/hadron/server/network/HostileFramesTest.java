@@ -77,6 +77,15 @@ class HostileFramesTest {
     }
 
     @Test
+    void refusesAFrameAbove64KiBBeforeHello() throws Exception {
+        try (WireClient client = connect(false)) {
+            client.raw(ByteBuffer.allocate(4).putInt((64 << 10) + 1).array());
+            assertThat(client.read().failure().getCode())
+                    .isEqualTo(ErrorCode.FRAME_TOO_LARGE.number());
+        }
+    }
+
+    @Test
     void refusesLyingHeaders() throws Exception {
         byte[] good = WireClient.frame(FrameKind.REQUEST, Method.PRODUCE, 5, null, new byte[10]);
         for (int headerLength : new int[] {-1, Integer.MAX_VALUE, 11, 9 << 20}) {
