@@ -60,7 +60,7 @@ class DispatcherTest {
         dispatcher.handle(request);
 
         assertThat(session.failed.get(1, TimeUnit.MINUTES).getMessage())
-                .matches("anonymous (lacks|has|is) .*|this node has no partition .*");
+                .matches("anonymous (lacks|has|is) .*|this node has no (partition|Pipeline) .*");
         assertThat(asked)
                 .containsOnly(
                         new Caller(session.id(), session.clientName(), session.remoteAddress()));
