@@ -24,20 +24,25 @@ class SimulationTest {
     private static final long SEEDS = Long.getLong("hadron.simulation.seeds", 1_000);
     private static final long FROM = Long.getLong("hadron.simulation.from", 1);
 
+    /** The rarest point of a crash needs more than 1,000 seeds. */
+    private static final long PLAIN_SEEDS = Long.getLong("hadron.simulation.seeds", 2_000);
+
     @Test
     void everySeedHoldsEveryPromise() {
         int threads = Runtime.getRuntime().availableProcessors();
-        var batch = SeedBatch.run(SimulationOptions.seed(FROM), SEEDS, threads);
+        var batch = SeedBatch.run(SimulationOptions.seed(FROM), PLAIN_SEEDS, threads);
         SimulationResult bad = batch.firstBad();
         if (bad != null) {
             assertThat(bad.problems())
                     .as(bad.options().commandLine() + "\n" + bad.mixture())
                     .isEmpty();
         }
-        assertThat(batch.records()).as("records in all final reads").isGreaterThan(30 * SEEDS);
-        if (SEEDS >= 1_000) {
-            assertThat(batch.joined()).as("nodes that joined").isGreaterThan(SEEDS / 10);
-            assertThat(batch.left()).as("nodes that left for good").isGreaterThan(SEEDS / 20);
+        assertThat(batch.records())
+                .as("records in all final reads")
+                .isGreaterThan(30 * PLAIN_SEEDS);
+        if (PLAIN_SEEDS >= 2_000) {
+            assertThat(batch.joined()).as("nodes that joined").isGreaterThan(PLAIN_SEEDS / 10);
+            assertThat(batch.left()).as("nodes that left for good").isGreaterThan(PLAIN_SEEDS / 20);
             var never = EnumSet.copyOf(CrashPoint.of(false));
             never.removeAll(batch.crashed());
             assertThat(never).as("points at which no process died").isEmpty();
