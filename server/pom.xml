@@ -16,6 +16,8 @@
     <!-- Netty reports the fate of a write through its own futures and the pipeline's exception handlers. -->
     <errorprone.module>-Xep:FutureReturnValueIgnored:OFF</errorprone.module>
     <test.forks>2</test.forks>
+    <!-- One process runs dozens of nodes, and each has its own pool of direct memory. -->
+    <test.jvm.heap>-Xmx768m -XX:MaxDirectMemorySize=2g -XX:+UseSerialGC</test.jvm.heap>
   </properties>
 
   <dependencies>
