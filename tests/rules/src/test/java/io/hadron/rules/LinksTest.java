@@ -102,7 +102,7 @@ class LinksTest {
                 if (name.endsWith(suffix)) {
                     found.add(entry);
                 } else if (Files.isDirectory(entry)
-                        && !Set.of("target", ".git", ".hadron").contains(name)) {
+                        && !Set.of("target", ".git", ".hadron", "node_modules").contains(name)) {
                     found.addAll(files(entry, suffix));
                 }
             }
