@@ -9,7 +9,8 @@ public record ServerConfig(
         @Section("The cluster that this node belongs to or joins.") ClusterConfig cluster,
         @Section("The enforcement of TLS, tokens and rights.") SecurityConfig security,
         @Section("The address of the broker port.") ListenConfig listen,
-        @Section("The HTTP port for health, readiness and metrics.") AdminConfig admin,
+        @Section("The HTTP port for the console, the API, health, readiness and metrics.")
+                AdminConfig admin,
         @Section("The network between the nodes.") PeerConfig peer,
         @Section("The pace at which replicas that are behind catch up.")
                 ReplicationConfig replication,
