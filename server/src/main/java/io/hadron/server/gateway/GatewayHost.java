@@ -1,0 +1,19 @@
+package io.hadron.server.gateway;
+
+import io.hadron.server.config.ServerConfig;
+
+/** The node, as its gateway sees it. */
+public interface GatewayHost {
+    ServerConfig config();
+
+    String version();
+
+    /** The node's number in its cluster. */
+    int node();
+
+    /** The bound broker port. */
+    int port();
+
+    /** The memory for all bodies, answers and buffers of the gateway. */
+    MemoryBudget memory();
+}
