@@ -30,12 +30,14 @@
     <module>integrations/outbox</module>
     <module>integrations/testkit</module>
     <module>operations</module>
+    <module>gateways/http</module>
     <module>cli</module>
     <module>tests/fixtures</module>
     <module>tests/history</module>
     <module>tests/simulation</module>
     <module>bench</module>
     <module>tests/system</module>
+    <module>tests/browser</module>
     <module>tests/harness</module>
     <module>tests/rules</module>
   </modules>
@@ -54,6 +56,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <htm.version>3.1.1</htm.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.26.2</jnats.version>
@@ -71,7 +74,9 @@
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
+    <playwright.version>1.64.0</playwright.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <preact.version>10.26.4</preact.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -79,8 +84,10 @@
     <snakeyaml.version>3.2</snakeyaml.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <snappy.version>1.1.10.12</snappy.version>
+    <uplot.version>1.6.30</uplot.version>
     <zstd.version>1.5.7-28</zstd.version>
 
     <!-- A module may add Error Prone options of its own here, for instance -Xep:FutureReturnValueIgnored:OFF. -->
@@ -164,6 +171,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-http-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
