@@ -53,6 +53,11 @@ public sealed interface ConsumerInput {
     record CreditGranted(ObjectId group, long member, int credit) implements ConsumerInput {}
 
     /**
+     * Replaces a member's credit. From now on, each delivery to the member ends all of its credit.
+     */
+    record Demanded(ObjectId group, long member, int messages) implements ConsumerInput {}
+
+    /**
      * A member has disconnected or failed its health check. Its unsettled messages are due for
      * redelivery. For messages that its application has taken, the delivery counts as an attempt.
      */

@@ -68,6 +68,7 @@ final class ConsumerLeader {
             case ConsumerInput.DeleteGroup in -> turn.reply(desk.delete(turn, in.group()));
             case ConsumerInput.MemberJoined in -> turn.reply(desk.join(in));
             case ConsumerInput.CreditGranted in -> turn.reply(desk.grant(in));
+            case ConsumerInput.Demanded in -> turn.reply(desk.demand(in));
             case ConsumerInput.MemberLeft in -> turn.reply(desk.leave(turn, in));
             case ConsumerInput.Seek in -> turn.reply(desk.seek(turn, in, committedEnd));
             case ConsumerInput.Pause in -> turn.reply(desk.pause(turn, in.group(), true));

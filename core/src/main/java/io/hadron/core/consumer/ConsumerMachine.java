@@ -262,6 +262,12 @@ public final class ConsumerMachine {
         return state.groups().stream().map(GroupState::id).toList();
     }
 
+    /** Returns true if the group exists and is paused. */
+    public boolean isPaused(ObjectId id) {
+        GroupState group = state.group(id);
+        return group != null && group.paused();
+    }
+
     /** Returns the status of a group, or null if the group does not exist. */
     public @Nullable GroupStatus status(ObjectId group) {
         GroupReport found = report(group);

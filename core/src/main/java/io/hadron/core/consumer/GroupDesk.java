@@ -81,6 +81,16 @@ final class GroupDesk {
         return ConsumerOutcome.DONE;
     }
 
+    ConsumerOutcome demand(ConsumerInput.Demanded input) {
+        ConsumerOutcome refusal = checkMember(input.group(), input.member());
+        refusal = refusal == null ? checkCredit(input.messages()) : refusal;
+        if (refusal != null) {
+            return refusal;
+        }
+        leader(input.group()).demand(input.member(), input.messages());
+        return ConsumerOutcome.DONE;
+    }
+
     ConsumerOutcome leave(Turn turn, ConsumerInput.MemberLeft input) {
         ConsumerOutcome refusal = checkMember(input.group(), input.member());
         if (refusal != null) {

@@ -16,6 +16,7 @@ final class GroupLeader {
         private final long id;
         private final boolean reports;
         private int credit;
+        private boolean pulls;
         private long activeMs;
 
         /**
@@ -154,11 +155,19 @@ final class GroupLeader {
         }
     }
 
+    void demand(long id, int messages) {
+        ConnectedMember member = byId.get(id);
+        if (member != null) {
+            member.pulls = true;
+            grant(id, messages - member.credit);
+        }
+    }
+
     void spend(long id, long credit) {
         ConnectedMember member = byId.get(id);
         if (member != null) {
             // Stays at 0 or above even if a driver delivers more than planned.
-            int spent = (int) Math.min(member.credit, credit);
+            int spent = member.pulls ? member.credit : (int) Math.min(member.credit, credit);
             member.credit -= spent;
             totalCredit -= member.idle ? 0 : spent;
         }

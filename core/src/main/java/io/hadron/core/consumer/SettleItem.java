@@ -46,7 +46,7 @@ public record SettleItem(
         TAKE_DURABLY,
         /** As {@link #NACK}, but the messages are not given up after their last attempt. */
         SPARE,
-        /** A leaving member returns messages that it has not taken. They lose no attempt. */
+        /** A member returns messages that it has not taken. They lose no attempt. */
         RETURN;
 
         /** Whether the messages stay with the member after the action. */

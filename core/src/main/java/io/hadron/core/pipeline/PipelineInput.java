@@ -88,6 +88,12 @@ public sealed interface PipelineInput {
     /** The worker wants no further tasks. It may still report on the tasks that it holds. */
     record WorkerDraining(Worker worker) implements PipelineInput {}
 
+    /**
+     * The worker wants this many further tasks, however many it holds. This replaces its window and
+     * its last demand. The demand also ends after {@link PipelineLimits#DEMAND_BYTES}.
+     */
+    record WorkerDemands(Worker worker, int tasks) implements PipelineInput {}
+
     /** Removes a worker. Its tasks go to other workers at once. */
     record WorkerLeft(Worker worker) implements PipelineInput {}
 

@@ -76,6 +76,7 @@ final class PipelineLeader {
                     record.decideLazily(new PipelineEntry.Placed(in.target(), in.baseOffset()));
             case PipelineInput.WorkerJoined in -> step = crews.join(in);
             case PipelineInput.WorkerDraining in -> in.worker().window = 0;
+            case PipelineInput.WorkerDemands in -> in.worker().demand(in.tasks());
             case PipelineInput.WorkerLeft in -> {
                 attempts.takeBackAll(in.worker());
                 crews.leave(in.worker());

@@ -23,6 +23,9 @@ public final class PipelineLimits {
     /** The inputs of the tasks that one worker holds on one partition. One task may exceed it. */
     public static final long WORKER_BYTES = 32L << 20;
 
+    /** The inputs of the tasks that answer one demand of a worker. One task may exceed it. */
+    public static final long DEMAND_BYTES = 1 << 20;
+
     /** The length at which the reason of a failure is cut. */
     public static final int REASON_LENGTH = 200;
 

@@ -73,8 +73,7 @@ final class TaskOffers {
         }
         Offer offer = new Offer(nextToken++, worker, run, now, bytes);
         run.offer = offer;
-        worker.held.put(offer.token, offer);
-        worker.heldBytes += bytes;
+        worker.hold(offer);
         worker.crew.untaken.add(offer);
         boolean confirm = run.attempts > 0 || run.offeredBefore;
         run.offeredBefore = true;

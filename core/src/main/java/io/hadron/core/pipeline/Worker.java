@@ -15,8 +15,12 @@ public final class Worker {
      */
     final SortedMap<Long, Offer> held = new TreeMap<>();
 
+    /** The tasks that the worker may hold; if it pulls, the tasks that it may still get. */
     int window;
+
     long heldBytes;
+    private boolean pulls;
+    private long demandedBytes;
 
     Worker(Crew crew, String name, int window) {
         this.crew = crew;
@@ -40,7 +44,22 @@ public final class Worker {
         return crew.pipeline.paused;
     }
 
+    void demand(int tasks) {
+        pulls = true;
+        window = tasks;
+        demandedBytes = PipelineLimits.DEMAND_BYTES;
+    }
+
+    void hold(Offer offer) {
+        held.put(offer.token, offer);
+        heldBytes += offer.bytes;
+        if (pulls) {
+            demandedBytes -= offer.bytes;
+            window = demandedBytes > 0 ? window - 1 : 0;
+        }
+    }
+
     boolean hasRoom() {
-        return held.size() < window && heldBytes < PipelineLimits.WORKER_BYTES;
+        return (pulls ? 0 : held.size()) < window && heldBytes < PipelineLimits.WORKER_BYTES;
     }
 }

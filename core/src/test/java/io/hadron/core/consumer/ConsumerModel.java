@@ -78,6 +78,12 @@ final class ConsumerModel {
                             .computeIfPresent(in.member(), (m, c) -> c + in.credit());
                 }
             }
+            case ConsumerInput.Demanded in -> {
+                ModelGroup group = groups.get(in.group());
+                if (group != null && group.credit.replace(in.member(), in.messages()) != null) {
+                    group.pulling.add(in.member());
+                }
+            }
             case ConsumerInput.MemberLeft in -> leave(in);
             case ConsumerInput.Seek in -> {
                 ModelGroup group = groups.get(in.group());
@@ -310,7 +316,8 @@ final class ConsumerModel {
         if (!sent.isEmpty()) {
             lastMs = nowMs;
             group.nextNumber++;
-            group.credit.computeIfPresent(plan.member(), (m, c) -> c - sent.size());
+            group.credit.computeIfPresent(
+                    plan.member(), (m, c) -> group.pulling.contains(m) ? 0 : c - sent.size());
         }
         return sent;
     }

@@ -97,8 +97,14 @@ final class ConsumerWorld {
                         new ConsumerInput.MemberJoined(
                                 group, nextMember++, random.nextInt(12), reports));
             }
-            case 3, 4 ->
-                    step(new ConsumerInput.CreditGranted(group, anyMember(), random.nextInt(10)));
+            case 3, 4 -> {
+                long member = anyMember();
+                int credit = random.nextInt(10);
+                step(
+                        member % 5 == 0
+                                ? new ConsumerInput.Demanded(group, member, credit)
+                                : new ConsumerInput.CreditGranted(group, member, credit));
+            }
             case 5 -> leave(group, anyMember());
             case 6, 7, 8, 9, 10, 11 -> plan();
             case 12, 13, 14, 15, 16 -> deliver();

@@ -4,8 +4,10 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.TargetPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
@@ -67,6 +69,7 @@ final class ModelGroup {
     final TreeMap<Long, TreeSet<Long>> acked = new TreeMap<>();
 
     final TreeMap<Long, Integer> credit = new TreeMap<>();
+    final Set<Long> pulling = new HashSet<>();
     final TreeSet<Long> reporting = new TreeSet<>();
     final TreeMap<Long, Long> activeMs = new TreeMap<>();
     final TreeSet<Long> idle = new TreeSet<>();

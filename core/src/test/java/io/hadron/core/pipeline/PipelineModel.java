@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class PipelineModel {
     boolean paused;
 
     private final Map<Worker, Integer> windows = new LinkedHashMap<>();
+    private final Set<Worker> pulling = new HashSet<>();
     private final SortedMap<Long, Worker> held = new TreeMap<>();
     private long now;
     private long lastChangeMs;
@@ -84,6 +86,10 @@ final class PipelineModel {
             case PipelineInput.OfferTasks _ -> offered(actual);
             case PipelineInput.WorkerJoined in -> expected = join(in, actual.outcome());
             case PipelineInput.WorkerDraining in -> windows.put(in.worker(), 0);
+            case PipelineInput.WorkerDemands in -> {
+                pulling.add(in.worker());
+                windows.put(in.worker(), in.tasks());
+            }
             case PipelineInput.WorkerLeft in -> leave(in.worker());
             case PipelineInput.GiveBack in -> giveBack(in.token());
             case PipelineInput.Report in -> expected = report(in);
@@ -196,6 +202,9 @@ final class PipelineModel {
             }
             stage.token = task.token();
             held.put(task.token(), task.worker());
+            if (pulling.contains(task.worker())) {
+                windows.merge(task.worker(), -1, Integer::sum);
+            }
         }
         if (!step.effects().contains(new PipelineEffect.OfferAgain())) {
             assertThat(
@@ -216,7 +225,8 @@ final class PipelineModel {
 
     private boolean canTake(Worker worker, Stage stage) {
         return worker.stage().equals(stage.spec.name())
-                && Collections.frequency(held.values(), worker) < windows.getOrDefault(worker, 0);
+                && (pulling.contains(worker) ? 0 : Collections.frequency(held.values(), worker))
+                        < windows.getOrDefault(worker, 0);
     }
 
     private @Nullable Stage live(long token) {

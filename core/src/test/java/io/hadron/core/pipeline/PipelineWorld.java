@@ -126,10 +126,16 @@ final class PipelineWorld {
         if (!workers.isEmpty()) {
             rig.step(
                     oneIn(3)
-                            ? new PipelineInput.WorkerDraining(pick(workers))
+                            ? limit(pick(workers))
                             : new PipelineInput.WorkerLeft(
                                     workers.remove(random.nextInt(workers.size()))));
         }
+    }
+
+    private PipelineInput limit(Worker worker) {
+        return oneIn(2)
+                ? new PipelineInput.WorkerDraining(worker)
+                : new PipelineInput.WorkerDemands(worker, random.nextInt(4));
     }
 
     private void read(long from, int count) {
