@@ -75,8 +75,15 @@ public final class ChannelTable {
      * @param credit messages that the consumer takes at first
      * @param reportsTakes whether the consumer reports which messages its application has taken
      * @param knowsAsides whether the consumer can keep its batch over a push of earlier messages
+     * @param pullBytes the largest batch for a consumer that pulls; 0 = it does not pull
      */
-    public record Joining(String name, long credit, boolean reportsTakes, boolean knowsAsides) {}
+    public record Joining(
+            String name, long credit, boolean reportsTakes, boolean knowsAsides, long pullBytes) {
+        /** A consumer that does not pull. */
+        public Joining(String name, long credit, boolean reportsTakes, boolean knowsAsides) {
+            this(name, credit, reportsTakes, knowsAsides, 0);
+        }
+    }
 
     /** Connects a consumer that does not report takes. */
     public long open(Feed<Subscribed, Delivery> feed, ObjectId group, String name, long credit) {
@@ -125,6 +132,7 @@ public final class ChannelTable {
                         .setEpoch(status.epoch())
                         .setKnowsTakes(true)
                         .setKnowsReturns(true)
+                        .setPulls(channel.pulls())
                         .build());
         leader.queueFlush();
     }
@@ -158,11 +166,14 @@ public final class ChannelTable {
         };
     }
 
-    /** The client raises or lowers its credit. */
+    /** The client raises or lowers its credit, or replaces it if it pulls. */
     public void grant(long member, int credit) {
         DeliveryChannel channel = byMember.get(member);
         if (channel != null) {
             channel.grant(credit);
+            if (channel.pulls()) {
+                leader.step(new ConsumerInput.Demanded(channel.group(), member, 0));
+            }
             leader.queueFlush();
         }
     }
@@ -231,7 +242,9 @@ public final class ChannelTable {
     void passCreditOn() {
         for (DeliveryChannel channel : List.copyOf(byMember.values())) {
             int portion = channel.takePortion(recordBytes, wake);
-            if (portion > 0) {
+            if (portion > 0 && channel.pulls()) {
+                leader.step(new ConsumerInput.Demanded(channel.group(), channel.member(), portion));
+            } else if (portion > 0) {
                 leader.step(
                         new ConsumerInput.CreditGranted(
                                 channel.group(), channel.member(), portion));

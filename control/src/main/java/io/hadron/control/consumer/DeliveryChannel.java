@@ -35,6 +35,11 @@ final class DeliveryChannel {
     private final long member;
     private final String name;
     private final Map<Long, OpenDelivery> deliveries = new LinkedHashMap<>();
+    private final long pullBytes;
+
+    /** The credit of a member that pulls, until it is passed on. Settlements do not add to it. */
+    private long demand;
+
     private long allowance;
     private long passed;
 
@@ -74,12 +79,25 @@ final class DeliveryChannel {
         this.member = member;
         this.name = joining.name();
         this.sent = new SentBatches(joining.knowsAsides());
+        this.pullBytes = joining.pullBytes();
         this.allowance = Math.clamp(joining.credit(), 0, MAX_CREDIT);
+    }
+
+    boolean pulls() {
+        return pullBytes > 0;
+    }
+
+    private long credit() {
+        return pulls() ? demand : allowance;
     }
 
     /** Changes the client's credit. A negative number takes back unused credit. */
     void grant(int credit) {
-        allowance = Math.clamp(allowance + credit, 0, MAX_CREDIT);
+        if (pulls()) {
+            demand = Math.clamp(credit, 0, MAX_CREDIT);
+        } else {
+            allowance = Math.clamp(allowance + credit, 0, MAX_CREDIT);
+        }
     }
 
     /**
@@ -89,7 +107,7 @@ final class DeliveryChannel {
      * @param again runs when the caller's quota allows more
      */
     int takePortion(int recordBytes, Runnable again) {
-        if (!open || closed || leaving || allowance <= 0 || isCongested()) {
+        if (!open || closed || leaving || credit() <= 0 || isCongested()) {
             return 0;
         }
         // Credit waits for the quota, not messages: they stay free for the other members.
@@ -102,6 +120,11 @@ final class DeliveryChannel {
         int most = rationed && !delivered ? 1 : MAX_PORTION;
         long window =
                 Math.clamp(Math.min(CONGESTED_BYTES, quota) / Math.max(1, recordBytes), 1, most);
+        if (pulls()) {
+            int wanted = (int) Math.min(demand, window);
+            demand = 0;
+            return wanted;
+        }
         long portion = Math.min(allowance, window - passed);
         if (portion <= 0 || (portion < window / 2 && passed > 0)) {
             return 0;
@@ -113,7 +136,7 @@ final class DeliveryChannel {
 
     /** Portions under a quota are small, so the client may settle nothing before the next one. */
     boolean needsNextPortion() {
-        return rationed && passed <= 0 && allowance > 0;
+        return rationed && passed <= 0 && credit() > 0;
     }
 
     /** Passes no further credit on, so that returned messages go to other members. */
@@ -127,7 +150,7 @@ final class DeliveryChannel {
 
     /** Whether credit waits for the socket. */
     boolean isStalled() {
-        return open && !closed && !awaitingSocket && allowance > 0 && isCongested();
+        return open && !closed && !awaitingSocket && credit() > 0 && isCongested();
     }
 
     /** Runs the action once, when the socket is writable again. */
@@ -238,6 +261,11 @@ final class DeliveryChannel {
         }
         long from = deliver.ranges().getFirst().from();
         long to = deliver.ranges().getLast().to();
+        if (pulls()) {
+            feed.push(
+                    header.setAside(true).build(), SentBatches.alone(batches, from, to, pullBytes));
+            return;
+        }
         boolean aside = sent.isAside(batches, to - from);
         List<Payload> payload =
                 aside ? sent.aside(batches.getFirst(), from, to) : sent.next(batches, from, to);

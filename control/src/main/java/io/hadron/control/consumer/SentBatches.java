@@ -59,6 +59,27 @@ final class SentBatches {
         return List.of(excerpt == null ? batch.payload() : excerpt);
     }
 
+    /**
+     * Returns the payload for a consumer that keeps no batch, without the batches above its limit.
+     * Takes over a reference of each batch.
+     */
+    static List<Payload> alone(List<StoredBatch> batches, long from, long to, long largestBytes) {
+        List<Payload> payload = new ArrayList<>(batches.size());
+        for (StoredBatch batch : batches) {
+            if (batch.payload().size() > largestBytes) {
+                batch.payload().release();
+                continue;
+            }
+            boolean partly = from > batch.baseOffset() || to <= batch.lastOffset();
+            Payload excerpt =
+                    partly && batch.payload().size() > SMALL_BATCH_BYTES
+                            ? excerpt(batch, from, to)
+                            : null;
+            payload.add(excerpt == null ? batch.payload() : excerpt);
+        }
+        return payload;
+    }
+
     /** Releases the batch if it returns an excerpt. */
     private static @Nullable Payload excerpt(StoredBatch batch, long from, long to) {
         ByteBuffer bytes = BatchExcerpt.of(BatchView.of(batch.payload().bytes(), 0), from, to);

@@ -15,6 +15,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.SettleRequest;
 import io.hadron.proto.wire.SettleResponse;
 import io.hadron.proto.wire.Settlement;
+import io.hadron.proto.wire.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,9 +47,18 @@ public final class Settlements {
         List<SettleItem> items = new ArrayList<>(request.getSettlementsCount());
         boolean[] known = new boolean[request.getSettlementsCount()];
         int ranges = 0;
+        boolean refusesTakes =
+                channel.pulls() && controller.leader().machine().isPaused(channel.group());
         try {
             for (int i = 0; i < known.length; i++) {
                 Settlement settlement = request.getSettlements(i);
+                if (channel.pulls() && settlement.getVerdict() == Verdict.TAKE_DURABLY) {
+                    if (refusesTakes) {
+                        continue; // answered as stale, so the member returns the messages
+                    }
+                    // An extension implies the take, and covers the lease from its start.
+                    settlement = settlement.toBuilder().setVerdict(Verdict.EXTEND).build();
+                }
                 OffsetRanges offsets = offsets(channel, settlement);
                 if (offsets != null && !offsets.isEmpty() && isToken(settlement)) {
                     known[i] = true;
@@ -119,7 +129,7 @@ public final class Settlements {
      */
     private static void giveCreditBack(DeliveryChannel channel, List<SettleItem> items) {
         for (SettleItem item : items) {
-            if (item.kind() == SettleItem.SettleAction.RETURN) {
+            if (item.kind() == SettleItem.SettleAction.RETURN && !channel.pulls()) {
                 channel.leaving();
             }
             if (!item.kind().keeps()) {

@@ -197,9 +197,12 @@ public final class PipelineTerm {
                                     + Names.quoted(request.getStage())));
             return null;
         }
+        if (request.getPulls()) {
+            writer.step(new PipelineInput.WorkerDemands(worker, 0));
+        }
         WorkerChannel opened = new WorkerChannel(worker, feed, writer);
         channels.put(worker, opened);
-        feed.opened(StageOpened.getDefaultInstance());
+        feed.opened(StageOpened.newBuilder().setPulls(request.getPulls()).build());
         writer.queueFlush();
         return opened;
     }

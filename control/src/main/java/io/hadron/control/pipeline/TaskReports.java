@@ -44,6 +44,7 @@ final class TaskReports {
      */
     private static final long PATIENCE_MS = 2_000;
 
+    private static final int MAX_DEMAND = 4_096;
     private static final Retry BACK_OFF = new Retry.AfterBackOff();
 
     private final PipelineWriter writer;
@@ -81,6 +82,11 @@ final class TaskReports {
             Reply<TaskReportResponse> reply) {
         TaskReportResponse.Builder response = TaskReportResponse.newBuilder();
         List<Completion> completions = new ArrayList<>();
+        if (request.hasDemand()) {
+            writer.step(
+                    new PipelineInput.WorkerDemands(
+                            from.worker, Math.clamp(request.getDemand(), 0, MAX_DEMAND)));
+        }
         if (request.getDrain()) {
             writer.step(new PipelineInput.WorkerDraining(from.worker));
         }

@@ -81,7 +81,8 @@ final class ConsumeRequests {
                                     name,
                                     Integer.toUnsignedLong(header.getCredit()),
                                     header.getReportsTakes(),
-                                    header.getKnowsAsides()));
+                                    header.getKnowsAsides(),
+                                    Integer.toUnsignedLong(header.getPullBytes())));
                 });
     }
 
