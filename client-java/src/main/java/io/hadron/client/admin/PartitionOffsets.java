@@ -7,5 +7,19 @@ package io.hadron.client.admin;
  * @param offset the requested offset
  * @param lowMark first offset still available
  * @param committedEnd offset after the last committed record
+ * @param hidden offsets from {@code offset} to the end that hold no record, such as those of
+ *     rolled-back transactions; 0 if the node is too old to tell
  */
-public record PartitionOffsets(int partition, long offset, long lowMark, long committedEnd) {}
+public record PartitionOffsets(
+        int partition, long offset, long lowMark, long committedEnd, long hidden) {
+
+    /** Creates the offsets of a partition with a record at each offset. */
+    public PartitionOffsets(int partition, long offset, long lowMark, long committedEnd) {
+        this(partition, offset, lowMark, committedEnd, 0);
+    }
+
+    /** Returns the number of records from {@code offset} to the end. */
+    public long records() {
+        return Math.max(0, committedEnd - Math.max(offset, lowMark) - hidden);
+    }
+}

@@ -39,14 +39,22 @@ record ReadRequests(PartitionLookup lookup) {
                     resolve(
                             partition,
                             header.getStart(),
-                            offset ->
-                                    reply.answer(
-                                            OffsetResponse.newBuilder()
-                                                    .setOffset(offset)
-                                                    .setLowMark(partition.log().lowMark())
-                                                    .setCommittedEnd(partition.log().committedEnd())
-                                                    .build()));
+                            offset -> reply.answer(offsets(partition, offset)));
                 });
+    }
+
+    private static OffsetResponse offsets(StreamController partition, long offset) {
+        long lowMark = partition.log().lowMark();
+        long end = partition.log().committedEnd();
+        return OffsetResponse.newBuilder()
+                .setOffset(offset)
+                .setLowMark(lowMark)
+                .setCommittedEnd(end)
+                .setHidden(
+                        offset >= end
+                                ? 0
+                                : partition.visible().hiddenFrom(Math.max(offset, lowMark)))
+                .build();
     }
 
     /** Finds the offset of a start position. Calls back on the shard. */

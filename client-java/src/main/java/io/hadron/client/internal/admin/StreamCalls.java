@@ -89,7 +89,8 @@ final class StreamCalls {
                             i,
                             response.getOffset(),
                             response.getLowMark(),
-                            response.getCommittedEnd()));
+                            response.getCommittedEnd(),
+                            response.getHidden()));
         }
         return all;
     }
