@@ -60,6 +60,10 @@ final class ClusterAnswers {
         if (request.getStreamsCount() == 0) {
             view.streams().stream()
                     .filter(stream -> !SystemStreams.contains(stream.name()))
+                    .filter(stream ->
+                            !request.getConsumed()
+                                    || !view.controlGroupsOf(ControlGroupKind.SCC, stream.id())
+                                            .isEmpty())
                     .filter(listed)
                     .forEach(stream -> response.addStreams(stream(view, stream)));
         }

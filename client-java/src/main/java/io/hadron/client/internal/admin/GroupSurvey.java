@@ -48,7 +48,10 @@ record GroupSurvey(Lane lane, List<String> streams, Method method, MessageLite r
     CompletableFuture<List<GroupInfo>> ask(Duration timeout) {
         return lane.call(
                         Method.METADATA,
-                        MetadataRequest.newBuilder().addAllStreams(streams).build(),
+                        MetadataRequest.newBuilder()
+                                .addAllStreams(streams)
+                                .setConsumed(true)
+                                .build(),
                         MetadataResponse.parser())
                 .thenCompose(metadata -> ask(metadata, timeout));
     }
@@ -120,7 +123,11 @@ record GroupSurvey(Lane lane, List<String> streams, Method method, MessageLite r
         if (groups.isEmpty() && !errors.isEmpty()) {
             throw errors.values().iterator().next();
         }
-        return groups.values().stream().map(parts -> parts.whole(metadata, errors)).toList();
+        Map<String, List<PartitionInfo>> layout = new HashMap<>();
+        for (StreamInfo stream : metadata.getStreamsList()) {
+            layout.put(stream.getNamespace() + "/" + stream.getName(), stream.getPartitionsList());
+        }
+        return groups.values().stream().map(parts -> parts.whole(layout, errors)).toList();
     }
 
     /**
@@ -175,16 +182,12 @@ record GroupSurvey(Lane lane, List<String> streams, Method method, MessageLite r
             }
         }
 
-        GroupInfo whole(MetadataResponse metadata, Map<String, HadronException> errors) {
+        GroupInfo whole(
+                Map<String, List<PartitionInfo>> layout, Map<String, HadronException> errors) {
             Map<Integer, String> leaders = new TreeMap<>();
             failures.keySet().forEach(index -> leaders.put(index, ""));
-            for (StreamInfo stream : metadata.getStreamsList()) {
-                if (stream.getNamespace().equals(group.getNamespace())
-                        && stream.getName().equals(group.getStream())) {
-                    stream.getPartitionsList()
-                            .forEach(at -> leaders.put(at.getIndex(), at.getLeader()));
-                }
-            }
+            layout.getOrDefault(group.getNamespace() + "/" + group.getStream(), List.of())
+                    .forEach(at -> leaders.put(at.getIndex(), at.getLeader()));
             List<GroupInfo.Unanswered> unanswered = new ArrayList<>();
             leaders.forEach((index, leader) -> {
                 if (!partitions.containsKey(index)) {
