@@ -174,7 +174,7 @@ public final class DemoNode implements AutoCloseable {
     }
 
     /** Stops the process and deletes its data, its log, and the directory that contains both. */
-    public void stopAndDelete() throws IOException, InterruptedException {
+    public synchronized void stopAndDelete() throws IOException, InterruptedException {
         stop();
         FileTrees.delete(data);
         Files.deleteIfExists(log());

@@ -4,6 +4,7 @@ import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.OperationFailure;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,20 +25,26 @@ final class PipelineDemoCommand extends CliCommand {
             description = "Number of orders, up to 20,000 (default: 5000).")
     private int orders = 5_000;
 
+    @Option(
+            names = "--keep",
+            description =
+                    "Run a shop until Ctrl-C instead, and print the address of its console: steady orders, parked instances and dead letters.")
+    private boolean keep;
+
     @Override
     protected int run(Session session) throws Exception {
-        Path home = DemoCommand.home();
-        List<DemoInput.Line> flights = DemoInput.read(DemoInput.flights(home)).lines();
-        if (orders < 1 || orders > flights.size()) {
-            throw OperationFailure.usage(
-                    "--orders must be 1 to " + flights.size(), "hadron demo pipeline");
-        }
+        List<DemoInput.Line> flights = keep ? List.of() : flights();
         Path data = Files.createTempDirectory("hadron-demo-").resolve("node-1");
         boolean right = false;
         try (DemoNode node = DemoCommand.start(session, data, 1)) {
+            if (keep) {
+                new KeptShop(session, node).run();
+                right = true;
+                return ExitCode.OK;
+            }
             right =
-                    new OrderRun(session, node, flights.subList(0, orders))
-                            .run(home.resolve("examples/orders/fulfil.yaml"));
+                    new OrderRun(session, node, flights)
+                            .run(DemoCommand.home().resolve("examples/orders/fulfil.yaml"));
             session.output().flush();
             if (right) {
                 node.stopAndDelete();
@@ -48,5 +55,14 @@ final class PipelineDemoCommand extends CliCommand {
                 session.say("  Data and log are in " + data.getParent());
             }
         }
+    }
+
+    private List<DemoInput.Line> flights() throws IOException {
+        List<DemoInput.Line> all = DemoInput.read(DemoInput.flights(DemoCommand.home())).lines();
+        if (orders < 1 || orders > all.size()) {
+            throw OperationFailure.usage(
+                    "--orders must be 1 to " + all.size(), "hadron demo pipeline");
+        }
+        return all.subList(0, orders);
     }
 }

@@ -1,0 +1,54 @@
+kind: Namespace
+metadata: {name: shop}
+---
+kind: Stream
+metadata: {namespace: shop, name: orders}
+spec: {partitions: 3, retention: {time: 1d, size: 16MiB}}
+---
+kind: Stream
+metadata: {namespace: shop, name: stock}
+spec: {retention: {time: 1d, size: 16MiB}}
+---
+kind: Stream
+metadata: {namespace: shop, name: payments}
+spec: {retention: {time: 1d, size: 16MiB}}
+---
+kind: Stream
+metadata: {namespace: shop, name: shipments}
+spec: {retention: {time: 1d, size: 16MiB}}
+---
+kind: Stream
+metadata: {namespace: shop, name: payments-dead}
+spec: {retention: {time: 7d, size: 16MiB}}
+---
+kind: Group
+metadata: {namespace: shop, name: analytics}
+spec: {stream: orders}
+---
+kind: Group
+metadata: {namespace: shop, name: invoicing}
+spec: {stream: payments, deadLetter: payments-dead}
+---
+kind: Group
+metadata: {namespace: shop, name: tracking}
+spec: {stream: shipments, ordering: key}
+---
+kind: Pipeline
+metadata: {namespace: shop, name: fulfil}
+spec:
+  input: orders
+  triggers: [order.created]
+  history: 1000
+  stages:
+    - name: validate
+    - name: reserve
+      after: [validate]
+      outputs: [{name: reserved, stream: stock}]
+    - name: charge
+      after: [validate]
+      timeout: 30s
+      retry: {maxAttempts: 3, backoff: {from: 200ms, to: 2s}}
+      outputs: [{name: paid, stream: payments}]
+    - name: ship
+      dependencies: [reserve.reserved, charge.paid]
+      outputs: [{name: label, stream: shipments}]
