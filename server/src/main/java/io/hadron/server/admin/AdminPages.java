@@ -2,14 +2,14 @@ package io.hadron.server.admin;
 
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import io.hadron.server.config.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 
-/** The pages of the admin port. */
-final class AdminPages {
-    private static final String TEXT = "text/plain; charset=utf-8";
+/** The pages for probes and monitoring. */
+public final class AdminPages {
+    private static final String BEARER = "Bearer ";
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
     private static final String INDEX =
             """
@@ -18,30 +18,56 @@ final class AdminPages {
             /health   200 while the process lives
             /ready    200 when the node serves, else 503 and what it waits for
             /metrics  Prometheus text
+            /console/ the console, for a browser
+            /api/v1/  the HTTP API; /api/v1/openapi.json describes it
             """;
 
     private final Supplier<Readiness> readiness;
     private final Supplier<String> metrics;
     private final PageGuard guard;
 
-    AdminPages(Supplier<Readiness> readiness, Supplier<String> metrics, PageGuard guard) {
+    /**
+     * @param readiness called for each /ready; must not block
+     * @param metrics called for each /metrics
+     */
+    public AdminPages(Supplier<Readiness> readiness, Supplier<String> metrics, PageGuard guard) {
         this.readiness = readiness;
         this.metrics = metrics;
         this.guard = guard;
     }
 
-    record Page(HttpResponseStatus status, String type, String body) {
-        static Page text(HttpResponseStatus status, String body) {
-            return new Page(status, TEXT, body);
-        }
+    static boolean isProbe(String path) {
+        return path.equals("/health") || path.equals("/ready");
     }
 
-    /** Completes with the page that a caller gets instead of one that it may not read. */
-    CompletableFuture<Optional<Page>> refusal(String path, String token, String address) {
-        return path.equals("/health") || path.equals("/ready")
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : guard.refusal(token, address)
-                        .thenApply(failure -> failure.map(AdminPages::refused));
+    /** Does not block. */
+    Page probe(String path) {
+        if (path.equals("/health")) {
+            return Page.text(200, "ok\n");
+        }
+        Readiness now = readiness.get();
+        return now.ready()
+                ? Page.text(
+                        200,
+                        now.reason().isEmpty()
+                                ? "ready\n"
+                                : "ready\nwarning: " + now.reason() + "\n")
+                : Page.text(503, "not ready: " + now.reason() + "\n");
+    }
+
+    /** Answers with any other page. Waits for the check of the token. */
+    void serve(Exchange exchange) throws IOException {
+        String header = String.valueOf(exchange.header("Authorization"));
+        String token =
+                header.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                        ? header.substring(BEARER.length()).strip()
+                        : "";
+        InetSocketAddress client = exchange.client();
+        guard.refusal(token, HostPort.inAddress(client.getHostString()) + ":" + client.getPort())
+                .join()
+                .map(AdminPages::refused)
+                .orElseGet(() -> page(exchange.path()))
+                .sendTo(exchange);
     }
 
     private static Page refused(Failure failure) {
@@ -49,38 +75,26 @@ final class AdminPages {
                 failure.getMessage()
                         + "\nSend the header \"Authorization: Bearer TOKEN\". The token needs the right cluster: view, as in the role viewer.\n";
         if (failure.getCode() == ErrorCode.UNAUTHORIZED.number()) {
-            return Page.text(HttpResponseStatus.UNAUTHORIZED, needs);
+            return Page.text(401, needs);
         }
         return failure.getCode() == ErrorCode.FORBIDDEN.number()
-                ? Page.text(HttpResponseStatus.FORBIDDEN, needs)
-                : Page.text(
-                        HttpResponseStatus.SERVICE_UNAVAILABLE,
-                        failure.getMessage() + "\n" + failure.getAdvice() + "\n");
+                ? Page.text(403, needs)
+                : Page.text(503, failure.getMessage() + "\n" + failure.getAdvice() + "\n");
     }
 
-    Page get(String path) {
+    private Page page(String path) {
         return switch (path) {
-            case "/" -> Page.text(HttpResponseStatus.OK, INDEX);
-            case "/health" -> Page.text(HttpResponseStatus.OK, "ok\n");
-            case "/ready" -> ready();
-            case "/metrics" -> new Page(HttpResponseStatus.OK, METRICS, metrics.get());
+            case "/" -> Page.text(200, INDEX);
+            case "/metrics" -> new Page(200, METRICS, scrape());
             default ->
                     Page.text(
-                            HttpResponseStatus.NOT_FOUND,
-                            "no such page; the pages are / /health /ready /metrics\n");
+                            404,
+                            "no such page; the pages are / /health /ready /metrics /console/ /api/v1/\n");
         };
     }
 
-    private Page ready() {
-        Readiness now = readiness.get();
-        return now.ready()
-                ? Page.text(
-                        HttpResponseStatus.OK,
-                        now.reason().isEmpty()
-                                ? "ready\n"
-                                : "ready\nwarning: " + now.reason() + "\n")
-                : Page.text(
-                        HttpResponseStatus.SERVICE_UNAVAILABLE,
-                        "not ready: " + now.reason() + "\n");
+    /** One at a time, so that scrapes take at most one processor. */
+    private synchronized String scrape() {
+        return metrics.get();
     }
 }

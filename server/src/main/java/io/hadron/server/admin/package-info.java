@@ -1,4 +1,7 @@
-/** The admin HTTP port: health, readiness and metrics. It only reads. */
+/**
+ * The admin HTTP port: its connections and limits, the pages for monitoring, and the way to the
+ * gateway.
+ */
 @NullMarked
 package io.hadron.server.admin;
 

@@ -14,11 +14,6 @@ import java.util.function.BiConsumer;
  */
 public record SocketSetup(
         Transport transport, EventLoopGroup loops, Map<ChannelOption<?>, Object> options) {
-    /** Keeps Netty's default options. */
-    public static SocketSetup withDefaults(Transport transport, EventLoopGroup loops) {
-        return new SocketSetup(transport, loops, Map.of());
-    }
-
     /**
      * For connections that carry batches: they read into the node's pool, and send without delay.
      */

@@ -2,6 +2,7 @@ package io.hadron.server.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.hadron.server.config.LimitsConfig;
+import io.hadron.server.config.ServerConfig;
 import io.hadron.server.network.ConnectionLimit;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -25,8 +26,13 @@ record FileHandles(long limit) {
     /** Table files of the metadata, and files that are open for a moment. */
     private static final int STORE_BESIDE = 80;
 
-    /** Connections of other nodes and of the admin port. */
+    /** Connections of other nodes, and the first ones of the admin port. */
     private static final int OTHERS = 64;
+
+    private static final int LEAST_HTTP = 32;
+
+    /** An HTTP connection, and one of the gateway's clients to a broker. */
+    private static final int FILES_PER_HTTP = 2;
 
     private static final int MOST_TABLES = 512;
     private static final int LEAST_TABLES = 32;
@@ -79,9 +85,28 @@ record FileHandles(long limit) {
         return (long) PROCESS + STORE_BESIDE + OTHERS + tables + tables / 2;
     }
 
-    /** The connections that are left for clients. */
-    ConnectionLimit connections(LimitsConfig limits) {
+    /**
+     * The admin port gets the files that clients do not need, and with the API at least an eighth.
+     */
+    int httpConnections(ServerConfig config) {
         long left = limit - own(tables());
+        long share = config.admin().servesApi(config.security()) ? left / 8 : 0;
+        long spare = Math.max(left - config.limits().maxConnections(), share);
+        return (int) Math.min(config.admin().maxConnections(), LEAST_HTTP + spare / FILES_PER_HTTP);
+    }
+
+    /** The connections that are left for clients. */
+    ConnectionLimit connections(ServerConfig config) {
+        LimitsConfig limits = config.limits();
+        int http = httpConnections(config);
+        if (http < config.admin().maxConnections() && config.admin().servesApi(config.security())) {
+            LOG.warn(
+                    "the limit of open files ({}) lowers admin.maxConnections to {}; {}",
+                    limit,
+                    http,
+                    ADVICE);
+        }
+        long left = limit - own(tables()) - Math.max(0L, http - LEAST_HTTP) * FILES_PER_HTTP;
         if (left >= limits.maxConnections()) {
             return ConnectionLimit.of(limits);
         }

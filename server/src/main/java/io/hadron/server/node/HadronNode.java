@@ -5,7 +5,10 @@ import io.hadron.core.model.NodeId;
 import io.hadron.raft.ClusterController;
 import io.hadron.raft.ControllerHooks;
 import io.hadron.raft.ControllerMetrics;
+import io.hadron.server.admin.AdminPages;
 import io.hadron.server.admin.AdminServer;
+import io.hadron.server.admin.LazyGateway;
+import io.hadron.server.admin.PortLimits;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
@@ -50,6 +53,8 @@ public final class HadronNode implements AutoCloseable {
     private final SpaceWatch space = new SpaceWatch(metrics.store(), partitions);
     private final CatchUpWatch catchUp;
     private final ControllerLink controller = new ControllerLink();
+    private final LazyGateway gateway;
+    private final PortLimits httpLimits;
     private final StartedParts parts = new StartedParts();
     private volatile Supplier<Readiness> readiness = () -> Readiness.waitingFor("start");
     private @Nullable NetworkServer network;
@@ -64,6 +69,8 @@ public final class HadronNode implements AutoCloseable {
         this.ports = new NodePorts(config);
         this.founding = new Founding(config, ports, version, callOff);
         this.starting = new ControllerStart(config, ports);
+        this.gateway = new LazyGateway(config.admin().servesApi(config.security()));
+        this.httpLimits = PortLimits.of(files.httpConnections(config));
     }
 
     /** Starts a node and waits until it serves. */
@@ -113,6 +120,10 @@ public final class HadronNode implements AutoCloseable {
         serve(gate);
         startHousekeeping(storage);
         sampleGroups(identity, peers);
+        parts.add(gateway)
+                .open(
+                        new NodeGatewayHost(
+                                config, version, identity.node(), port(), httpLimits.memory()));
         reportTroubles(identity, storage, groups, gate);
         warmUp(identity);
     }
@@ -130,14 +141,19 @@ public final class HadronNode implements AutoCloseable {
                     "hadron.log.dropped.lines",
                     "Log lines that nobody read in time",
                     StandardError::droppedLines);
+            AdminPages pages = new AdminPages(() -> readiness.get(), metrics::scrape, access);
+            metrics.gauge(
+                    "hadron.http.memory.bytes",
+                    "Memory that HTTP requests and their buffers hold",
+                    httpLimits.memory()::used);
             admin =
                     openPort(
                             () ->
                                     AdminServer.start(
                                             ports,
-                                            () -> readiness.get(),
-                                            metrics::scrape,
-                                            access,
+                                            pages,
+                                            gateway,
+                                            httpLimits,
                                             metrics.network()::refusedByAdmin),
                             "admin.port (--http-port)");
         }
@@ -228,11 +244,7 @@ public final class HadronNode implements AutoCloseable {
                         identity.cluster().toString(), Integer.toString(identity.node()), version);
         NetworkContext context =
                 new NetworkContext(
-                        config,
-                        greeting,
-                        gate,
-                        metrics.network(),
-                        files.connections(config.limits()));
+                        config, greeting, gate, metrics.network(), files.connections(config));
         network =
                 openPort(
                         () -> NetworkServer.start(ports, context, storage.buffers()),

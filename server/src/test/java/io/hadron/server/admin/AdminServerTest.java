@@ -41,9 +41,12 @@ class AdminServerTest {
         server =
                 AdminServer.start(
                         new NodePorts(config),
-                        () -> readiness,
-                        metrics::scrape,
-                        (_, _) -> CompletableFuture.completedFuture(Optional.empty()),
+                        new AdminPages(
+                                () -> readiness,
+                                metrics::scrape,
+                                (_, _) -> CompletableFuture.completedFuture(Optional.empty())),
+                        new LazyGateway(false),
+                        PortLimits.of(32),
                         () -> {});
     }
 

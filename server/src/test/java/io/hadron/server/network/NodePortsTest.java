@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +20,7 @@ class NodePortsTest {
     void aPortInUseIsNamedByItsSettingAndLeavesNoThreads(String section) throws IOException {
         try (ServerSocket taken = ports("listen", 0).openBrokerEarly()) {
             NodePorts ports = ports(section, taken.getLocalPort());
-            var setup = SocketSetup.withDefaults(Transport.NIO, Transport.NIO.loops(1, "test"));
+            var setup = new SocketSetup(Transport.NIO, Transport.NIO.loops(1, "test"), Map.of());
             var handler = new ChannelInboundHandlerAdapter();
             assertThatIOException()
                     .isThrownBy(() -> {

@@ -1,0 +1,87 @@
+package io.hadron.server.admin;
+
+import io.netty.channel.Channel;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the connections of the port. At the limit the oldest idle one makes room, and some are
+ * always idle, so that no load can lock a health check out. On the port's event loop.
+ */
+final class Connections {
+    private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
+    private static final int MOST_PAGES = 32;
+
+    /** The lanes are counted apart, so that a busy API leaves room for {@code /metrics}. */
+    enum Lane {
+        GATEWAY,
+        PAGES
+    }
+
+    private final int limit;
+    private final Runnable evicted;
+    private final SequencedSet<Channel> idle = new LinkedHashSet<>();
+    private final Set<Channel> atGateway = new HashSet<>();
+    private final Set<Channel> atPages = new HashSet<>();
+    private boolean warned;
+
+    Connections(int limit, Runnable evicted) {
+        this.limit = limit;
+        this.evicted = evicted;
+    }
+
+    void add(Channel channel) {
+        int all = idle.size() + busy();
+        warned &= all > limit / 2;
+        if (all >= limit) {
+            evict(idle.removeFirst());
+        }
+        idle.add(channel);
+        channel.closeFuture().addListener(_ -> idle.remove(channel));
+    }
+
+    /**
+     * A connection stays busy until its thread ends, even if it is closed: that bounds the threads.
+     */
+    boolean tryMakeBusy(Channel channel, Lane lane) {
+        boolean room =
+                switch (lane) {
+                    case GATEWAY -> atGateway.size() < Math.min(limit * 9 / 10, limit - 2);
+                    case PAGES -> atPages.size() < MOST_PAGES;
+                };
+        if (!room || busy() >= limit - 1) {
+            return false;
+        }
+        idle.remove(channel);
+        (lane == Lane.GATEWAY ? atGateway : atPages).add(channel);
+        return true;
+    }
+
+    void makeIdle(Channel channel) {
+        atGateway.remove(channel);
+        atPages.remove(channel);
+        if (channel.isOpen()) {
+            idle.addLast(channel);
+        }
+    }
+
+    private int busy() {
+        return atGateway.size() + atPages.size();
+    }
+
+    private void evict(Channel idlest) {
+        if (!warned) {
+            warned = true;
+            LOG.warn(
+                    "the admin port has reached its limit of {} connections, and closes the idlest ones, first {}",
+                    limit,
+                    idlest.remoteAddress());
+        }
+        evicted.run();
+        idlest.close();
+    }
+}
