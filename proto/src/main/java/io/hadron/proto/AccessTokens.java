@@ -8,6 +8,9 @@ import java.util.HexFormat;
 
 /** Draws and hashes access tokens. A client draws a token, and the cluster stores only its hash. */
 public final class AccessTokens {
+    /** A gateway sends this text for a caller without a token. No node accepts it as one. */
+    public static final String ABSENT = "anonymous";
+
     /** Lets secret scanners find a token. */
     public static final String PREFIX = "hadron_";
 

@@ -1,8 +1,10 @@
 package io.hadron.server.request;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
+import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Closed;
@@ -33,10 +35,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dispatcher implements RequestHandler {
     private final Api api;
+    private final Vouchers vouchers;
     private final Map<Method, Operation<?>> operations = byMethod(Api.operations());
     private final Map<Long, ApiConnection> connections = new ConcurrentHashMap<>();
 
+    /** For a node without a gateway. */
     public Dispatcher(Api api) {
+        this(api, new Vouchers(List.of()));
+    }
+
+    public Dispatcher(Api api, Vouchers vouchers) {
+        this.vouchers = vouchers;
         this.api = api;
     }
 
@@ -64,18 +73,29 @@ public final class Dispatcher implements RequestHandler {
 
     @Override
     public CompletableFuture<HelloAnswer> admit(Session session, Hello hello) {
-        Caller caller = new Caller(session.id(), session.clientName(), session.remoteAddress());
-        Credentials credentials =
-                new Credentials(
-                        hello.getUser(), hello.getToken(), session.protection() == Protection.NODE);
+        String address =
+                Objects.requireNonNullElse(
+                        vouchers.addressIn(hello.getVoucher()), session.remoteAddress());
+        Caller caller = new Caller(session.id(), session.clientName(), address);
+
         return api.admissions()
-                .admit(caller, "HELLO", credentials, session::abort)
+                .admit(caller, "HELLO", credentials(session, hello), session::abort)
                 .thenApply(admission ->
                         switch (admission) {
                             case Admission.Admitted admitted -> opened(session, admitted);
                             case Admission.Denied(Failure failure) ->
                                     new HelloAnswer.Refused(failure);
                         });
+    }
+
+    /** For the caller of a gateway, the node key only encrypts. */
+    private static Credentials credentials(Session session, Hello hello) {
+        boolean relayed = !hello.getVoucher().isEmpty();
+        boolean absent = relayed && hello.getToken().toStringUtf8().equals(AccessTokens.ABSENT);
+        return new Credentials(
+                hello.getUser(),
+                absent ? ByteString.EMPTY : hello.getToken(),
+                !relayed && session.protection() == Protection.NODE);
     }
 
     private HelloAnswer opened(Session session, Admission.Admitted admitted) {
