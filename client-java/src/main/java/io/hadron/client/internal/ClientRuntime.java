@@ -47,6 +47,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +58,9 @@ import org.slf4j.LoggerFactory;
 public final class ClientRuntime implements HadronClient {
     private static final Logger LOG = LoggerFactory.getLogger(ClientRuntime.class);
 
-    private final EventLoopGroup loops;
+    /** Null if the client shares the event loops of others. */
+    private final @Nullable EventLoopGroup loops;
+
     private final List<Lane> lanes;
 
     /** One for each lane. */
@@ -75,7 +78,7 @@ public final class ClientRuntime implements HadronClient {
     /** Set when the handlers have finished. Until then they may open publishers and readers. */
     private volatile boolean closed;
 
-    private ClientRuntime(EventLoopGroup loops, List<Lane> lanes) {
+    ClientRuntime(@Nullable EventLoopGroup loops, List<Lane> lanes) {
         this.loops = loops;
         this.lanes = lanes;
         this.topics = new TopicCalls(lanes.get(0), this::register);
@@ -274,7 +277,10 @@ public final class ClientRuntime implements HadronClient {
             lanesClosed.add(CompletableFuture.runAsync(lane::close, lane.loop()));
         }
         Calls.await(CompletableFuture.allOf(lanesClosed.toArray(new CompletableFuture<?>[0])));
-        loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS);
+        if (loops != null) {
+            loops.shutdownGracefully(0, 5, TimeUnit.SECONDS)
+                    .awaitUninterruptibly(10, TimeUnit.SECONDS);
+        }
     }
 
     /** No part takes new work while another waits for its handlers. */

@@ -41,12 +41,25 @@ public final class Lane {
     private final NodeLinks links;
     private final MetadataCache metadata;
     private final SplittableRandom random;
-    private final BatchCodec codec = new BatchCodec();
+    private final BatchCodec codec;
     private final Notices notices;
     private final EventClock clock;
-    private boolean closed;
+    private volatile boolean closed;
 
     public Lane(EventLoop loop, Connector connector, ClientOptions options, long seed) {
+        this(loop, connector, options, seed, new BatchCodec());
+    }
+
+    /**
+     * @param codec stays open after a {@link #isShared shared} lane has closed
+     */
+    public Lane(
+            EventLoop loop,
+            Connector connector,
+            ClientOptions options,
+            long seed,
+            BatchCodec codec) {
+        this.codec = codec;
         this.loop = loop;
         this.options = options;
         this.connector = connector;
@@ -70,6 +83,13 @@ public final class Lane {
     /** Any thread. */
     public EventLoop loop() {
         return loop;
+    }
+
+    /**
+     * Returns true if other clients use this event loop too, so it outlives the lane. Any thread.
+     */
+    public boolean isShared() {
+        return connector.isRelayed();
     }
 
     /** Returns whether the current thread is an event loop of this client. */
@@ -348,7 +368,10 @@ public final class Lane {
 
     /** Runs an action on the event loop after a delay. Any thread. */
     public void later(long delayMs, Runnable action) {
-        loop.schedule(action, delayMs, TimeUnit.MILLISECONDS);
+        // A repeating timer would keep a closed client alive on a shared loop.
+        if (!closed || !isShared()) {
+            loop.schedule(action, delayMs, TimeUnit.MILLISECONDS);
+        }
     }
 
     boolean isClosed() {
@@ -366,7 +389,9 @@ public final class Lane {
             metadata.close();
             links.close(closedError());
             connector.close();
-            codec.close();
+            if (!isShared()) {
+                codec.close();
+            }
         }
     }
 }

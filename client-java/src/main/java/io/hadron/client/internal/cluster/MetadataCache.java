@@ -1,6 +1,7 @@
 package io.hadron.client.internal.cluster;
 
 import io.hadron.client.NodeAddress;
+import io.hadron.client.internal.net.NodeRoutes;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.NodeInfo;
 import io.hadron.proto.wire.StreamInfo;
@@ -14,16 +15,30 @@ import org.jspecify.annotations.Nullable;
  * the event loop.
  */
 final class MetadataCache {
+    private static final int SHARED_ENTRIES = 64;
+    private static final long PRUNE_MS = 1_000;
+
     private final Lane lane;
     private final Map<StreamName, StreamEntry> streams = new HashMap<>();
     private long nodesVersion;
+    private boolean pruning;
 
     MetadataCache(Lane lane) {
         this.lane = lane;
     }
 
     private StreamEntry entry(StreamName name) {
+        if (!pruning && streams.size() > SHARED_ENTRIES && lane.isShared()) {
+            pruning = true;
+            lane.later(PRUNE_MS, this::prune);
+        }
         return streams.computeIfAbsent(name, n -> new StreamEntry(lane, this, n));
+    }
+
+    /** The caller of a gateway chooses the names, and must not fill the node's heap with them. */
+    private void prune() {
+        pruning = false;
+        streams.values().removeIf(StreamEntry::isUnused);
     }
 
     CompletableFuture<StreamInfo> stream(StreamName name) {
@@ -77,7 +92,9 @@ final class MetadataCache {
         nodesVersion = response.getVersion();
         Map<String, NodeAddress> nodes = new HashMap<>();
         for (NodeInfo node : response.getNodesList()) {
-            if (!node.getHost().isEmpty() && node.getPort() > 0 && node.getPort() < 65_536) {
+            if (lane.isShared()) {
+                nodes.put(node.getId(), NodeRoutes.standIn(node.getId()));
+            } else if (!node.getHost().isEmpty() && node.getPort() > 0 && node.getPort() < 65_536) {
                 nodes.put(node.getId(), new NodeAddress(node.getHost(), node.getPort()));
             }
         }

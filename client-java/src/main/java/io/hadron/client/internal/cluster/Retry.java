@@ -72,6 +72,10 @@ final class Retry<T> {
             result.completeExceptionally(afterEarlierAttempts(error));
             return;
         }
+        if (lane.isClosed()) {
+            result.completeExceptionally(afterEarlierAttempts(Lane.closedError()));
+            return;
+        }
         long waitMs = backoff.nextMs(error.fault().retryAfter());
         long leftMs = leftMs();
         if (waitMs >= leftMs) {

@@ -77,6 +77,10 @@ final class StreamEntry {
         return now;
     }
 
+    boolean isUnused() {
+        return listeners.isEmpty() && (asked == null || asked.isDone());
+    }
+
     void doubt() {
         doubtful = true;
         watch.doubt();

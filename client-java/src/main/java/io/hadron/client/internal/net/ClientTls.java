@@ -26,19 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The TLS context of a client, made anew when its files change. Any thread. */
-final class ClientTls {
+final class ClientTls implements TlsSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
-    private static final SslProvider PROVIDER = provider();
+    static final SslProvider PROVIDER = provider();
 
-    /** Reads files and checks certificates. Its thread ends when idle, so it needs no closing. */
-    private final Executor worker =
-            new ThreadPoolExecutor(
-                    0,
-                    1,
-                    1,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    new DefaultThreadFactory("hadron-client-tls", true));
+    private final Executor worker = newWorker();
 
     private final TlsOptions options;
     private volatile Loaded loaded;
@@ -59,12 +51,24 @@ final class ClientTls {
         }
     }
 
-    Executor worker() {
+    /** The thread ends when idle, so it needs no closing. */
+    static Executor newWorker() {
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new DefaultThreadFactory("hadron-client-tls", true));
+    }
+
+    @Override
+    public Executor worker() {
         return worker;
     }
 
-    /** The client's own certificates; empty = none. */
-    List<X509Certificate> chain() {
+    @Override
+    public List<X509Certificate> chain() {
         return loaded.chain;
     }
 
@@ -72,7 +76,8 @@ final class ClientTls {
      * Returns the context for a new connection. Files that are half renewed leave the old one in
      * use. On the worker.
      */
-    SslContext current() {
+    @Override
+    public SslContext current() {
         try {
             TlsFiles files = loaded.files.again();
             if (!files.equals(loaded.files)) {

@@ -285,6 +285,18 @@ public final class Connection {
                             : error);
             return;
         }
+        fail(correlation, error);
+    }
+
+    /** Fails the request or the channel of a frame that was too large to keep. */
+    void skipped(long correlation, HadronException why) {
+        if (channels.containsKey(correlation)) {
+            write(head(FrameKind.CLOSE, null, correlation, null));
+        }
+        fail(correlation, why);
+    }
+
+    private void fail(long correlation, HadronException error) {
         Pending request = pending.remove(correlation);
         ChannelHandler handler = channels.remove(correlation);
         givenUp.remove(correlation);

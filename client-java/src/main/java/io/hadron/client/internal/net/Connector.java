@@ -32,12 +32,29 @@ public final class Connector {
     private final KnownCluster cluster;
     private final Credential credential;
     private final Slowdowns slowdowns;
-    private final @Nullable ClientTls tls;
+    private final @Nullable TlsSource tls;
+    private final @Nullable Relay relay;
 
     public Connector(Transport transport, ClientOptions options, Consumer<String> notices) {
+        this(transport, options, notices, null);
+    }
+
+    /**
+     * @param relay null unless the client runs inside a node
+     */
+    public Connector(
+            Transport transport,
+            ClientOptions options,
+            Consumer<String> notices,
+            @Nullable Relay relay) {
+        this.relay = relay;
         this.transport = transport;
         this.options = options;
-        this.tls = options.tls() == null ? null : new ClientTls(options.tls());
+        if (relay != null) {
+            this.tls = relay.tls();
+        } else {
+            this.tls = options.tls() == null ? null : new ClientTls(options.tls());
+        }
         this.cluster = new KnownCluster();
         this.slowdowns = new Slowdowns(options.interceptors(), notices);
         this.credential = Credential.of(options, notices);
@@ -47,6 +64,7 @@ public final class Connector {
         this.transport = other.transport;
         this.options = other.options;
         this.tls = other.tls;
+        this.relay = other.relay;
         this.cluster = other.cluster;
         this.slowdowns = other.slowdowns;
         this.credential = credential;
@@ -55,6 +73,13 @@ public final class Connector {
     /** Returns a connector to the same cluster that presents a password. */
     public Connector withPassword(String user, String password) {
         return new Connector(this, credential.withPassword(user, password));
+    }
+
+    /**
+     * Returns true for a client inside a node, which shares memory and threads with many others.
+     */
+    public boolean isRelayed() {
+        return relay != null;
     }
 
     public Slowdowns slowdowns() {
@@ -71,6 +96,21 @@ public final class Connector {
      * addresses, they are tried in order.
      */
     public CompletableFuture<Connection> connect(EventLoop loop, NodeAddress address) {
+        Relay via = relay;
+        if (via != null) {
+            return credential.present(
+                    loop,
+                    hello ->
+                            via.routes()
+                                    .connect(
+                                            loop,
+                                            address,
+                                            found ->
+                                                    dial(
+                                                            loop,
+                                                            found,
+                                                            via.nameIn(cluster.nameIn(hello)))));
+        }
         return credential.present(loop, hello -> dial(loop, address, cluster.nameIn(hello)));
     }
 
@@ -102,7 +142,8 @@ public final class Connector {
                         address.toString(),
                         hello,
                         attempt().toMillis(),
-                        new FrameHandler.Client(options.maxFrameBytes(), cluster, slowdowns),
+                        new FrameHandler.Client(
+                                options.maxFrameBytes(), isRelayed(), cluster, slowdowns),
                         opened);
         ChannelFuture connecting =
                 new Bootstrap()

@@ -1,5 +1,6 @@
 package io.hadron.client.internal.net;
 
+import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameCodec;
@@ -40,7 +41,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     private final List<Future<?>> timers = new ArrayList<>();
 
     /** The parts that all connections of a client share. */
-    record Client(int maxFrameBytes, KnownCluster cluster, Slowdowns slowdowns) {}
+    record Client(
+            int maxFrameBytes, boolean skipsLarger, KnownCluster cluster, Slowdowns slowdowns) {}
 
     FrameHandler(
             String peer,
@@ -120,6 +122,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         Connection open = new Connection(ctx.channel(), welcome, peer, client.slowdowns());
         connection = open;
         reader.limit(client.maxFrameBytes());
+        if (client.skipsLarger()) {
+            reader.skipLarger((correlation, bytes) -> open.skipped(correlation, tooLarge(bytes)));
+        }
         int heartbeatMs =
                 welcome.getHeartbeatMs() == 0
                         ? DEFAULT_HEARTBEAT_MS
@@ -127,6 +132,14 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         every(ctx, heartbeatMs / 2, () -> beat(open, heartbeatMs));
         every(ctx, EXPIRY_MS, () -> open.expire(System.nanoTime()));
         result.complete(open);
+    }
+
+    private static HadronException tooLarge(int bytes) {
+        return HadronException.of(
+                Fault.of(
+                                ErrorCode.RECORD_TOO_LARGE,
+                                "a batch of " + bytes + " bytes is too large for a gateway")
+                        .withAdvice("Read it with the command line or the Java client."));
     }
 
     private void every(ChannelHandlerContext ctx, long periodMs, Runnable action) {

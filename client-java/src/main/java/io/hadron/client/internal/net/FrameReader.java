@@ -4,6 +4,7 @@ import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.FrameLayout;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the received bytes into frames. Allocates memory only after it has checked the frame's
@@ -18,7 +19,14 @@ final class FrameReader {
         void frame(byte[] bytes) throws FrameException;
     }
 
+    /** Learns of a frame that is dropped for its size. */
+    interface SkipSink {
+        void skipped(long correlation, int bytes);
+    }
+
     private final FrameSink sink;
+    private @Nullable SkipSink skips;
+    private int toSkip;
     private int maxBytes;
     private int frameBytes = -1;
     private byte[] target = new byte[4];
@@ -34,9 +42,17 @@ final class FrameReader {
         maxBytes = bytes;
     }
 
+    /** Drops frames above the limit from now on, and keeps the connection. */
+    void skipLarger(SkipSink listener) {
+        skips = listener;
+    }
+
     /** Reads all available bytes. The caller releases the buffer. */
     void read(ByteBuf in) throws FrameException {
         while (in.isReadable()) {
+            int dropped = Math.min(toSkip, in.readableBytes());
+            in.skipBytes(dropped);
+            toSkip -= dropped;
             int part = Math.min(target.length - filled, in.readableBytes());
             in.readBytes(target, filled, part);
             filled += part;
@@ -47,7 +63,9 @@ final class FrameReader {
     }
 
     private void advance() throws FrameException {
-        if (frameBytes < 0) {
+        if (frameBytes < 0 && skips != null && length() > maxBytes) {
+            skip(skips);
+        } else if (frameBytes < 0) {
             frameBytes = checkedLength() + 4;
             grow(Math.min(frameBytes, PROBE_BYTES));
         } else if (filled < frameBytes) {
@@ -61,6 +79,21 @@ final class FrameReader {
         }
     }
 
+    private void skip(SkipSink listener) {
+        if (filled < FrameLayout.PREFIX_BYTES) {
+            grow(FrameLayout.PREFIX_BYTES);
+            return;
+        }
+        listener.skipped(ByteBuffer.wrap(target).getLong(FrameLayout.CORRELATION), length());
+        toSkip = length() - FrameLayout.MIN_LENGTH;
+        target = new byte[4];
+        filled = 0;
+    }
+
+    private int length() {
+        return ByteBuffer.wrap(target).getInt(0);
+    }
+
     private void grow(int size) {
         byte[] larger = new byte[size];
         System.arraycopy(target, 0, larger, 0, filled);
@@ -68,7 +101,7 @@ final class FrameReader {
     }
 
     private int checkedLength() throws FrameException {
-        int length = ByteBuffer.wrap(target).getInt(0);
+        int length = length();
         if (length < FrameLayout.MIN_LENGTH || length > maxBytes) {
             throw new FrameException(
                     "received a frame of "

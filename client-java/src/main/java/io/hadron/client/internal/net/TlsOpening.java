@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsOpening extends ChannelInboundHandlerAdapter {
     private static final long CLOSE_MS = 500;
 
-    private final ClientTls tls;
+    private final TlsSource tls;
     private final NodeAddress peer;
     private final Duration timeout;
     private final FrameHandler frames;
@@ -38,7 +38,7 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
     private boolean failed;
 
     TlsOpening(
-            ClientTls tls,
+            TlsSource tls,
             NodeAddress peer,
             Duration timeout,
             FrameHandler frames,
@@ -81,8 +81,7 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
 
     private void begin(ChannelHandlerContext ctx, SslContext context) {
         if (!failed) {
-            SslHandler handler =
-                    context.newHandler(ctx.alloc(), peer.host(), peer.port(), tls.worker());
+            SslHandler handler = tls.newHandler(context, ctx.alloc(), peer);
             handler.setHandshakeTimeoutMillis(0);
             handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MS);
             ctx.pipeline().addBefore(ctx.name(), null, handler);

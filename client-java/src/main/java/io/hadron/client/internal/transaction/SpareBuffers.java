@@ -6,6 +6,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 
 /** Reuses the buffers of full batches, since the JVM must zero each new buffer. Thread-safe. */
 final class SpareBuffers {
+    /** The clients inside a node keep one set between them. */
+    static final SpareBuffers SHARED = new SpareBuffers();
+
     private static final int KEPT = 8;
 
     /** A batch beyond this size gets a spare buffer, which saves copies while it grows. */

@@ -220,6 +220,6 @@ public final class Transactions {
     }
 
     SpareBuffers spareBuffers() {
-        return spareBuffers;
+        return lane.isShared() ? SpareBuffers.SHARED : spareBuffers;
     }
 }
