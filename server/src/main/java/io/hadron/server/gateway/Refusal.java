@@ -1,0 +1,25 @@
+package io.hadron.server.gateway;
+
+import io.hadron.proto.ErrorCode;
+
+/** The node does not admit a caller, or cannot check it now. Strangers may see the texts. */
+public final class Refusal extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final ErrorCode code;
+    private final String advice;
+
+    public Refusal(ErrorCode code, String message, String advice) {
+        super(message, null, false, false);
+        this.code = code;
+        this.advice = advice;
+    }
+
+    public ErrorCode code() {
+        return code;
+    }
+
+    public String advice() {
+        return advice;
+    }
+}
