@@ -81,7 +81,7 @@ public final class Admissions {
                         });
     }
 
-    private CompletableFuture<Authentication> identify(
+    CompletableFuture<Authentication> identify(
             Caller stranger, String method, Credentials credentials) {
         return parts.authenticator
                 .check(credentials, stranger.host())
@@ -100,8 +100,7 @@ public final class Admissions {
                 });
     }
 
-    private Admission enter(
-            Caller caller, String method, Accepted accepted, Consumer<Failure> disconnect) {
+    Admission enter(Caller caller, String method, Accepted accepted, Consumer<Failure> disconnect) {
         ApiConnection connection = api.connect(caller);
         Failure excess = connection.excess();
         if (excess != null) {

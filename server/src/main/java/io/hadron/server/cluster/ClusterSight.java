@@ -12,6 +12,7 @@ import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.NodeSecurity;
+import io.hadron.server.config.HostPort;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public interface ClusterSight {
 
     /** The client name of a node at another node's broker port. */
     String NODE_CLIENT = WireCall.CLIENT;
+
+    /** The call behind {@link #boundAddress}. Its answer is {@code host:port} in UTF-8. */
+    String BOUND_ADDRESS = "BOUND_ADDRESS";
 
     /** The control groups that have stopped for good on a node, by node. */
     Map<NodeId, Set<Long>> stopped();
@@ -77,6 +81,15 @@ public interface ClusterSight {
      * @throws IOException if the node does not answer
      */
     default NodeSecurity security(NodeInfo node) throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
+    }
+
+    /**
+     * Asks another node for the address to which its broker port is bound. Blocks.
+     *
+     * @throws IOException if the node does not answer, or is too old for the question
+     */
+    default HostPort boundAddress(NodeInfo node) throws IOException {
         throw new IOException("node " + node.id() + " is out of reach");
     }
 

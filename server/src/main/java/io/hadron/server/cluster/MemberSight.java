@@ -1,5 +1,6 @@
 package io.hadron.server.cluster;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.hadron.core.cluster.MetadataCommand;
@@ -156,6 +157,24 @@ final class MemberSight implements ClusterSight {
                 Method.SECURITY_NODE,
                 SecurityRequest.getDefaultInstance(),
                 NodeSecurity.parser());
+    }
+
+    @Override
+    public HostPort boundAddress(NodeInfo node) throws IOException {
+        MemberParts known = parts.get();
+        if (known == null
+                || !known.network().isUp(node.id())
+                || node.profile().versions().level() < FeatureLevel.ACCESS) {
+            throw new IOException("node " + node.id() + " takes no calls");
+        }
+        ByteString answer =
+                known.calls()
+                        .call(
+                                node.id(),
+                                BOUND_ADDRESS,
+                                ByteString.EMPTY,
+                                call -> known.network().send(node.id(), call));
+        return HostPort.parse("the address of a node", answer.toStringUtf8());
     }
 
     private <A extends MessageLite> A ask(

@@ -70,7 +70,7 @@ public record HostPort(String host, int port) {
     }
 
     /** Whether the host means all interfaces of a machine: other machines cannot connect to it. */
-    boolean isAnywhere() {
+    public boolean isAnywhere() {
         return host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
     }
 

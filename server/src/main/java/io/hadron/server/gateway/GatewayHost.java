@@ -16,4 +16,12 @@ public interface GatewayHost {
 
     /** The memory for all bodies, answers and buffers of the gateway. */
     MemoryBudget memory();
+
+    String clusterId();
+
+    GatewayAccess access();
+
+    BrokerPorts brokers();
+
+    IssuerLogins issuers();
 }

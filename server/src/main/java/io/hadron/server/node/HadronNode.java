@@ -15,6 +15,7 @@ import io.hadron.server.api.ServingWatch;
 import io.hadron.server.audit.AuditFile;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.cluster.SecurityFit;
+import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.logging.StandardError;
 import io.hadron.server.metrics.AccessGauges;
@@ -116,14 +117,13 @@ public final class HadronNode implements AutoCloseable {
         awaitPartitions(identity);
         access.watchAdminToken(identity.self(), controller);
         parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));
-        groups.member().onCall(new MemberRequests(api));
+        InnerPorts brokers = innerPorts(identity.self(), groups);
+        groups.member().onCall(new MemberRequests(api, brokers.bound()));
         serve(gate);
         startHousekeeping(storage);
         sampleGroups(identity, peers);
         parts.add(gateway)
-                .open(
-                        new NodeGatewayHost(
-                                config, version, identity.node(), port(), httpLimits.memory()));
+                .open(new NodeGatewayHost(config, version, identity, httpLimits, api, brokers));
         reportTroubles(identity, storage, groups, gate);
         warmUp(identity);
     }
@@ -238,7 +238,8 @@ public final class HadronNode implements AutoCloseable {
             NodeIdentity identity, NodeStorage storage, HostedGroups groups, Api api)
             throws NodeStartException {
 
-        GatedHandler gate = new GatedHandler(new Dispatcher(api), () -> readiness.get());
+        GatedHandler gate =
+                new GatedHandler(new Dispatcher(api, access.vouchers()), () -> readiness.get());
         NodeGreeting greeting =
                 new NodeGreeting(
                         identity.cluster().toString(), Integer.toString(identity.node()), version);
@@ -339,6 +340,12 @@ public final class HadronNode implements AutoCloseable {
                 () -> controller.metadata().featureLevel());
         AccessGauges.register(metrics, controller::metadata);
         LevelWatch.tell(controller.metadata());
+    }
+
+    private InnerPorts innerPorts(NodeId self, HostedGroups groups) {
+        var bound = new HostPort(config.listen().host(), port());
+        var sight = groups.member().sight(ports);
+        return new InnerPorts(self, bound, controller::metadata, sight, ports, access.vouchers());
     }
 
     /** From now on, readiness and waiting clients show the present state of the node. */

@@ -1,5 +1,6 @@
 package io.hadron.server.node;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Caller;
@@ -15,12 +16,14 @@ import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Input;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.SecureOperations;
+import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.cluster.NodeCalls;
+import io.hadron.server.config.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Passes the requests of other members to the door. The peer handshake has authenticated them. */
-record MemberRequests(Api api) implements NodeCalls.Receiver {
+record MemberRequests(Api api, HostPort bound) implements NodeCalls.Receiver {
     private static final List<Unary<?, ?>> OPERATIONS =
             List.of(
                     AdminOperations.BACKLOG,
@@ -29,6 +32,11 @@ record MemberRequests(Api api) implements NodeCalls.Receiver {
 
     @Override
     public void run(NodeId from, NodeCall call, Consumer<NodeAnswer.Builder> reply) {
+        if (call.getOperation().equals(ClusterSight.BOUND_ADDRESS)) {
+            reply.accept(
+                    NodeAnswer.newBuilder().setResponse(ByteString.copyFromUtf8(bound.toString())));
+            return;
+        }
         for (Unary<?, ?> operation : OPERATIONS) {
             if (operation.name().equals(call.getOperation())) {
                 start(operation, from, call, reply);

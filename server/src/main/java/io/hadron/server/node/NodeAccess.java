@@ -20,6 +20,7 @@ import io.hadron.server.auth.Credentials;
 import io.hadron.server.auth.StaleWatch;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.metrics.BrokerMetrics;
+import io.hadron.server.request.Vouchers;
 import io.hadron.server.session.OutOfMemory;
 import java.io.IOException;
 import java.util.Objects;
@@ -39,6 +40,7 @@ final class NodeAccess implements PageGuard, AutoCloseable {
 
     private final ServerConfig config;
     private final boolean required;
+    private final Vouchers vouchers;
 
     /** A thread of its own for the file keeps a stalled disk from delaying an expiry. */
     private final ScheduledExecutorService timer =
@@ -51,6 +53,11 @@ final class NodeAccess implements PageGuard, AutoCloseable {
     NodeAccess(ServerConfig config) {
         this.config = config;
         this.required = config.security().mode() == SecurityMode.REQUIRED;
+        this.vouchers = new Vouchers(config.cluster().secrets());
+    }
+
+    Vouchers vouchers() {
+        return vouchers;
     }
 
     /** Starts the timers. Must precede the first connection. */

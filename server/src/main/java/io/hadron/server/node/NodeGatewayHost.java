@@ -1,9 +1,60 @@
 package io.hadron.server.node;
 
+import io.hadron.core.model.IssuerSpec;
+import io.hadron.server.admin.PortLimits;
+import io.hadron.server.api.Api;
+import io.hadron.server.api.HttpAccess;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.gateway.GatewayAccess;
 import io.hadron.server.gateway.GatewayHost;
+import io.hadron.server.gateway.IssuerLogins;
 import io.hadron.server.gateway.MemoryBudget;
+import io.hadron.server.oidc.CodeFlow;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Shows a running node to its gateway. */
-record NodeGatewayHost(ServerConfig config, String version, int node, int port, MemoryBudget memory)
-        implements GatewayHost {}
+/** Shows a running node to its gateway. The parts are made on demand, to keep the start short. */
+record NodeGatewayHost(
+        ServerConfig config,
+        String version,
+        NodeIdentity identity,
+        PortLimits limits,
+        Api api,
+        InnerPorts brokers)
+        implements GatewayHost {
+    @Override
+    public int node() {
+        return identity.node();
+    }
+
+    @Override
+    public String clusterId() {
+        return identity.cluster().toString();
+    }
+
+    @Override
+    public MemoryBudget memory() {
+        return limits.memory();
+    }
+
+    @Override
+    public int port() {
+        return brokers.bound().port();
+    }
+
+    @Override
+    public GatewayAccess access() {
+        return new HttpAccess(api);
+    }
+
+    @Override
+    public IssuerLogins issuers() {
+        return new CodeFlow(this::loginIssuers, config.admin().clientSecret());
+    }
+
+    private Map<String, IssuerSpec> loginIssuers() {
+        return brokers.metadata().get().access().issuers().stream()
+                .filter(issuer -> issuer.spec().login())
+                .collect(Collectors.toMap(issuer -> issuer.name(), issuer -> issuer.spec()));
+    }
+}

@@ -1,0 +1,15 @@
+package io.hadron.server.gateway;
+
+import org.jspecify.annotations.Nullable;
+
+/** The accepted credential of a caller. Any thread; never blocks. */
+public interface Grant {
+    /** Names the caller on all nodes, such as {@code token:ci}. */
+    String caller();
+
+    /** Outside the mode {@code required}, a caller without a valid token is anonymous. */
+    boolean isAnonymous();
+
+    /** Returns the reason once the credential is revoked or has expired; else null. */
+    @Nullable Refusal lapse();
+}
