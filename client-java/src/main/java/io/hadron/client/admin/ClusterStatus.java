@@ -136,6 +136,11 @@ public record ClusterStatus(
         public boolean diskFull() {
             return "full".equals(details.properties().get("space"));
         }
+
+        /** Returns whether the node's disk is nearly full. Older nodes do not report that. */
+        public boolean diskLow() {
+            return "low".equals(details.properties().get("space"));
+        }
     }
 
     /**

@@ -34,6 +34,7 @@ final class StatusAnswers {
     private static final String PID = "pid";
 
     private static final Map<String, String> FULL = Map.of("space", "full");
+    private static final Map<String, String> LOW = Map.of("space", "low");
 
     private final Api.Node node;
 
@@ -67,6 +68,7 @@ final class StatusAnswers {
         for (NodeInfo info : view.nodes()) {
             response.addNodes(
                     status(view, info, members.get(info.id()), info.id().equals(leader))
+                            .putAllProperties(node.cluster().isLow(info.id()) ? LOW : Map.of())
                             .putAllProperties(full.contains(info.id()) ? FULL : Map.of())
                             .setStopped(stopped.getOrDefault(info.id(), Set.of()).size()));
         }

@@ -93,7 +93,9 @@ public final class ClusterMember implements AutoCloseable {
         StoppedGroups stopped =
                 new StoppedGroups(
                         self,
-                        () -> new StoppedGroups.Report(groups.stopped(), groups.isDiskFull()),
+                        () ->
+                                new StoppedGroups.Report(
+                                        groups.stopped(), groups.isDiskFull(), groups.isDiskLow()),
                         network::send);
         ClusterDuties duties = new ClusterDuties(controller, sync, sizes, failover::isDeposing);
         parts =

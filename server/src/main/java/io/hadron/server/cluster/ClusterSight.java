@@ -35,6 +35,11 @@ public interface ClusterSight {
         return false;
     }
 
+    /** Returns true if the node's disk is nearly full. */
+    default boolean isLow(NodeId node) {
+        return false;
+    }
+
     /**
      * The members that this node lacks for a majority; empty if it has one. Without a majority its
      * metadata is outdated.

@@ -49,6 +49,9 @@ public interface GroupTraffic {
     /** Whether the groups take no records, because the disk is full. */
     boolean isDiskFull();
 
+    /** Returns true if the disk is nearly full. */
+    boolean isDiskLow();
+
     /** The heap that the state of this node's larger groups takes. */
     Map<Long, Long> stateBytes();
 }

@@ -100,6 +100,14 @@ final class MemberSight implements ClusterSight {
     }
 
     @Override
+    public boolean isLow(NodeId node) {
+        MemberParts known = parts.get();
+        return node.equals(self)
+                ? groups.isDiskLow()
+                : known != null && known.stopped().isLow(node);
+    }
+
+    @Override
     public Map<Long, Long> stateBytes() {
         MemberParts known = parts.get();
         return known == null ? groups.stateBytes() : known.sizes().all();

@@ -21,7 +21,7 @@ final class StoppedGroups {
     private static final int GROUPS_PER_TICK = 10_000;
 
     /** The troubles of one node. */
-    record Report(Set<Long> groups, boolean diskFull) {}
+    record Report(Set<Long> groups, boolean diskFull, boolean diskLow) {}
 
     private final NodeId self;
     private final Supplier<Report> own;
@@ -42,7 +42,7 @@ final class StoppedGroups {
     /** A new connection: the next tick reports all groups. */
     synchronized void up(NodeId node) {
         others.remove(node);
-        told.put(node, new Report(Set.of(), false));
+        told.put(node, new Report(Set.of(), false, false));
     }
 
     synchronized void down(NodeId node) {
@@ -75,7 +75,9 @@ final class StoppedGroups {
 
     private static NodeMessage message(Report report) {
         var list =
-                io.hadron.proto.wire.peer.StoppedGroups.newBuilder().setDiskFull(report.diskFull());
+                io.hadron.proto.wire.peer.StoppedGroups.newBuilder()
+                        .setDiskFull(report.diskFull())
+                        .setDiskLow(report.diskLow());
         report.groups().stream().limit(MAX_GROUPS).forEach(list::addGroups);
         return NodeMessage.newBuilder().setStoppedGroups(list).build();
     }
@@ -85,7 +87,9 @@ final class StoppedGroups {
         if (told.containsKey(from)) {
             Set<Long> groups = new TreeSet<>();
             message.getGroupsList().stream().limit(MAX_GROUPS).forEach(groups::add);
-            others.put(from, new Report(Set.copyOf(groups), message.getDiskFull()));
+            others.put(
+                    from,
+                    new Report(Set.copyOf(groups), message.getDiskFull(), message.getDiskLow()));
         }
     }
 
@@ -101,5 +105,10 @@ final class StoppedGroups {
     boolean isFull(NodeId other) {
         Report report = others.get(other);
         return report != null && report.diskFull();
+    }
+
+    boolean isLow(NodeId other) {
+        Report report = others.get(other);
+        return report != null && report.diskLow();
     }
 }

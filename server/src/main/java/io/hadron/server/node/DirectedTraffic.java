@@ -68,6 +68,11 @@ record DirectedTraffic(
     }
 
     @Override
+    public boolean isDiskLow() {
+        return disk.isLow().getAsBoolean();
+    }
+
+    @Override
     public Set<Long> stopped() {
         return partitions.stopped();
     }

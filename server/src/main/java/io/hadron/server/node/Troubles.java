@@ -28,12 +28,17 @@ final class Troubles implements Supplier<@Nullable Failure> {
     private volatile int stillTicks;
 
     /** The state of the store on which clients wait. */
-    record Disk(LongSupplier queuedWrites, LongSupplier completedWrites, BooleanSupplier isFull) {
+    record Disk(
+            LongSupplier queuedWrites,
+            LongSupplier completedWrites,
+            BooleanSupplier isFull,
+            BooleanSupplier isLow) {
         static Disk of(Store store) {
             return new Disk(
                     store::queuedWrites,
                     store::completedWrites,
-                    () -> store.health().space() == SpaceState.FULL);
+                    () -> store.health().space() == SpaceState.FULL,
+                    () -> store.health().space() == SpaceState.LOW);
         }
     }
 

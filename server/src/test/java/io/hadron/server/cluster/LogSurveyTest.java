@@ -123,6 +123,11 @@ class LogSurveyTest {
         public void peerChanged(NodeId peer, boolean up) {}
 
         @Override
+        public boolean isDiskLow() {
+            return false;
+        }
+
+        @Override
         public boolean isDiskFull() {
             return false;
         }

@@ -17,14 +17,17 @@ class StoppedGroupsTest {
     private final List<NodeMessage> sent = new ArrayList<>();
     private volatile Set<Long> stopped = Set.of();
     private volatile boolean full;
+    private boolean low;
     private final StoppedGroups one =
             new StoppedGroups(
                     ONE,
-                    () -> new StoppedGroups.Report(stopped, full),
+                    () -> new StoppedGroups.Report(stopped, full, low),
                     (to, message) -> sent.add(message));
     private final StoppedGroups two =
             new StoppedGroups(
-                    TWO, () -> new StoppedGroups.Report(Set.of(), false), (to, message) -> {});
+                    TWO,
+                    () -> new StoppedGroups.Report(Set.of(), false, false),
+                    (to, message) -> {});
 
     private void deliver() {
         one.tick();
@@ -71,8 +74,10 @@ class StoppedGroupsTest {
         two.up(ONE);
         for (boolean now : new boolean[] {true, false}) {
             full = now;
+            low = !now;
             deliver();
             assertThat(two.isFull(ONE)).isEqualTo(now);
+            assertThat(two.isLow(ONE)).isEqualTo(!now);
         }
     }
 }

@@ -24,7 +24,7 @@ class TroublesTest {
             new Troubles(
                     new NodeId(1),
                     serving,
-                    new Troubles.Disk(() -> queued, () -> completed, () -> full));
+                    new Troubles.Disk(() -> queued, () -> completed, () -> full, () -> false));
 
     private @Nullable ErrorCode after(int ticks) {
         for (int i = 0; i < ticks; i++) {
