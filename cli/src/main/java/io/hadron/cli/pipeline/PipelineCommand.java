@@ -110,6 +110,16 @@ public final class PipelineCommand {
         private @Nullable String key;
 
         @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                description =
+                        "Only those whose last failure has exactly this text, the newest first.")
+        private @Nullable String reason;
+
+        @Option(names = "--newest", description = "The newest of all partitions first.")
+        private boolean newest;
+
+        @Option(
                 names = "--limit",
                 paramLabel = "N",
                 description = "At most this many (default: 1000).")
@@ -118,7 +128,8 @@ public final class PipelineCommand {
         @Override
         int run(Session session, String name) {
             InstanceFilter filter = new InstanceFilter(parked, open, stage, key, limit);
-            return session.print(PipelineOperations.instances(session, name, filter), TABLE);
+            return session.print(
+                    PipelineOperations.instances(session, name, filter, newest, reason), TABLE);
         }
     }
 
@@ -166,13 +177,19 @@ public final class PipelineCommand {
                 description = "With --parked: only at this stage.")
         private String stage = "";
 
+        @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                description = "With --parked: only those whose failure has exactly this text.")
+        private @Nullable String reason;
+
         final InstanceChoice choice(String name) {
-            if (parked != ids.isEmpty() || (!parked && !stage.isEmpty())) {
+            if (parked != ids.isEmpty() || (!parked && (!stage.isEmpty() || reason != null))) {
                 throw OperationFailure.usage(
                         "name instances, or use --parked with or without --stage",
                         "hadron pipeline instances " + name + " --parked lists them");
             }
-            return parked ? new InstanceChoice.Parked(stage) : new InstanceChoice.Named(ids);
+            return parked ? InstanceChoice.parked(stage, reason) : new InstanceChoice.Named(ids);
         }
 
         static int print(Session session, Report<ObjectNode> report, String verb) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param ended null while it is open
  * @param delayedUntil null unless its event has a delay that is not over
  * @param behind the open instance of the same key just before it; null = none
- * @param timeline oldest first; in lists, only the last failure
+ * @param timeline oldest first; in lists, only the last failure, or that of each parked stage
  * @param now the time of the answer, on the broker's clock
  */
 public record InstanceInfo(

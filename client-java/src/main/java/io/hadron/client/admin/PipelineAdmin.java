@@ -1,6 +1,7 @@
 package io.hadron.client.admin;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Shows and changes pipelines and their instances. A pipeline is named {@code namespace/name}, or
@@ -17,6 +18,17 @@ public interface PipelineAdmin {
 
     /** Returns instances by partition and offset, without their timelines. */
     List<InstanceInfo> instances(String pipeline, InstanceFilter filter);
+
+    /**
+     * Passes instances to a visitor without collecting them: partition by partition, the newest
+     * first. Older nodes send the oldest first.
+     *
+     * @param filter its limit is the size of a page
+     * @param visitor returns false to skip the rest of the partition
+     */
+    default void visit(String pipeline, InstanceFilter filter, Predicate<InstanceInfo> visitor) {
+        throw new UnsupportedOperationException("this client cannot visit instances");
+    }
 
     /** Returns one instance with its timeline. */
     InstanceInfo instance(String pipeline, String id);

@@ -124,6 +124,7 @@ public final class PipelineOperations {
         long now = writer.nowMs();
         writer.step(new PipelineInput.EndBackOffs(id, now));
         return PipelineWire.figures(view, now)
+                .setPartition(partition.place().index())
                 .setLag(Math.max(0, lag))
                 .setProblem(Objects.requireNonNullElse(problems.apply(id), ""))
                 .build();
@@ -170,7 +171,10 @@ public final class PipelineOperations {
         List<InstanceView> found = new ArrayList<>();
         long bytes = 0;
         Iterator<InstanceView> all =
-                view.instances(request.getFrom(), request.getParked()).iterator();
+                (request.hasDownFrom()
+                                ? view.instancesDownFrom(request.getDownFrom(), request.getParked())
+                                : view.instances(request.getFrom(), request.getParked()))
+                        .iterator();
         for (int scanned = 0; all.hasNext(); scanned++) {
             InstanceView instance = all.next();
             if (found.size() == limit

@@ -13,7 +13,9 @@ import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.StageFigures;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -94,15 +96,7 @@ final class PipelineWire {
                                                 .setOffset(place.offset())));
             }
         }
-        List<Note> notes =
-                whole
-                        ? instance.notes()
-                        : instance.notes().reversed().stream()
-                                .filter(note ->
-                                        !note.text().isEmpty()
-                                                && note.kind() != Note.Kind.DEAD_LETTERED)
-                                .limit(1)
-                                .toList();
+        List<Note> notes = whole ? instance.notes() : lastReasons(instance);
         for (Note note : notes) {
             row.addNotes(
                     InstanceNote.newBuilder()
@@ -118,6 +112,25 @@ final class PipelineWire {
                             .setText(note.text()));
         }
         return row;
+    }
+
+    /** Returns the last reason of each parked stage, or else of the instance; the oldest first. */
+    private static List<Note> lastReasons(InstanceView instance) {
+        List<Note> reasons =
+                instance.notes().reversed().stream()
+                        .filter(note ->
+                                !note.text().isEmpty() && note.kind() != Note.Kind.DEAD_LETTERED)
+                        .toList();
+        Map<Integer, Note> parked = new LinkedHashMap<>();
+        for (Note note : reasons) {
+            if (note.stage() >= 0
+                    && instance.isAt(instance.graph().stage(note.stage()).name(), true)) {
+                parked.putIfAbsent(note.stage(), note);
+            }
+        }
+        return parked.isEmpty()
+                ? reasons.stream().limit(1).toList()
+                : List.copyOf(parked.values()).reversed();
     }
 
     /** Adds key, type and id of the instance's event. */

@@ -216,6 +216,23 @@ public final class PipelineView {
                 parkedOnly
                         ? table.parked.tailSet(first.getValue())
                         : table.all.tailMap(from).values();
+        return views(tail);
+    }
+
+    /** Returns the instances up to an offset, the newest first. */
+    public Stream<InstanceView> instancesDownFrom(long offset, boolean parkedOnly) {
+        InstanceTable table = pipeline.instances;
+        Map.Entry<Long, Instance> first = table.all.floorEntry(offset);
+        if (first == null) {
+            return Stream.empty();
+        }
+        return views(
+                parkedOnly
+                        ? table.parked.descendingSet().tailSet(first.getValue())
+                        : table.all.descendingMap().tailMap(offset).values());
+    }
+
+    private static Stream<InstanceView> views(Collection<Instance> tail) {
         // The collection's own stream would count the whole tail first.
         return StreamSupport.stream(
                         Spliterators.spliteratorUnknownSize(tail.iterator(), Spliterator.ORDERED),

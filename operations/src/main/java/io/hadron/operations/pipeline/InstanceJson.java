@@ -14,13 +14,7 @@ final class InstanceJson {
     private InstanceJson() {}
 
     static ObjectNode row(String pipeline, InstanceInfo info) {
-        String reason =
-                info.timeline().stream()
-                        .filter(step ->
-                                !step.text().isEmpty() && !step.kind().equals("DEAD_LETTERED"))
-                        .reduce((_, last) -> last)
-                        .map(InstanceInfo.Step::text)
-                        .orElse("");
+
         return Json.object()
                 .put("pipeline", pipeline)
                 .put("id", info.id())
@@ -34,7 +28,7 @@ final class InstanceJson {
                 .put("started", text(info.started()))
                 .put("ended", text(info.ended()))
                 .put("ageMs", Duration.between(info.started(), info.now()).toMillis())
-                .put("reason", reason)
+                .put("reason", Stages.reason(info, ""))
                 .put("behind", info.behind())
                 .put("delayedUntil", text(info.delayedUntil()));
     }

@@ -13,6 +13,7 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Shows and steers pipelines and their instances. */
 public final class PipelineOperations {
@@ -42,6 +43,21 @@ public final class PipelineOperations {
 
     public static Report<List<ObjectNode>> instances(
             Call call, String name, InstanceFilter filter) {
+        return instances(call, name, filter, false, null);
+    }
+
+    /**
+     * Lists instances.
+     *
+     * @param newest true = the newest of all partitions first; a reason implies it
+     * @param reason the exact text of their last failure; null = any
+     */
+    public static Report<List<ObjectNode>> instances(
+            Call call,
+            String name,
+            InstanceFilter filter,
+            boolean newest,
+            @Nullable String reason) {
         int limit = filter.limit();
         if (limit < 1 || limit == Integer.MAX_VALUE) {
             throw OperationFailure.usage("--limit is out of range", "for instance --limit 100");
@@ -49,7 +65,10 @@ public final class PipelineOperations {
         InstanceFilter oneMore =
                 new InstanceFilter(
                         filter.parked(), filter.open(), filter.stage(), filter.key(), limit + 1);
-        List<InstanceInfo> found = call.admin().pipelines().instances(name, oneMore);
+        List<InstanceInfo> found =
+                newest || reason != null
+                        ? new InstanceSearch(call, name).newest(oneMore, reason)
+                        : call.admin().pipelines().instances(name, oneMore);
         List<ObjectNode> rows =
                 found.stream().limit(limit).map(info -> InstanceJson.row(name, info)).toList();
         if (found.size() <= limit) {
@@ -61,6 +80,11 @@ public final class PipelineOperations {
                         "There are more than "
                                 + Figures.count(limit)
                                 + "; raise --limit, or narrow the list."));
+    }
+
+    /** Counts the instances that are parked at a stage by their reasons; empty = at any stage. */
+    public static ObjectNode failures(Call call, String name, String stage) {
+        return new InstanceSearch(call, name).failures(stage);
     }
 
     /** Returns an instance with its stages and its timeline. */
@@ -79,6 +103,18 @@ public final class PipelineOperations {
                             call.admin().pipelines().retryParked(name, stage));
             case InstanceChoice.Named(List<String> ids) ->
                     each(call, name, "retried", ids, id -> retryOne(call, name, id));
+            case InstanceChoice.ParkedFor chosen ->
+                    Report.of(
+                            about(name)
+                                    .put(
+                                            "retried",
+                                            new InstanceSearch(call, name)
+                                                    .change(
+                                                            chosen,
+                                                            id ->
+                                                                    call.admin()
+                                                                            .pipelines()
+                                                                            .retry(name, id))));
         };
     }
 
@@ -104,6 +140,20 @@ public final class PipelineOperations {
                             "cancelled",
                             ids,
                             id -> call.admin().pipelines().cancel(name, id));
+            case InstanceChoice.ParkedFor chosen ->
+                    Report.of(
+                            about(name)
+                                    .put(
+                                            "cancelled",
+                                            new InstanceSearch(call, name)
+                                                    .change(
+                                                            chosen,
+                                                            id -> {
+                                                                call.admin()
+                                                                        .pipelines()
+                                                                        .cancel(name, id);
+                                                                return true;
+                                                            })));
         };
     }
 

@@ -19,6 +19,23 @@ public final class Stages {
         return parked.isEmpty() ? stagesIn(info, Set.of("READY", "RUNNING")) : parked;
     }
 
+    /** Returns the last reason at a stage; empty = at the parked stages, or else at any. */
+    static String reason(InstanceInfo info, String stage) {
+        List<String> among = stage.isEmpty() ? parked(info) : List.of(stage);
+        return info.timeline().reversed().stream()
+                .filter(step -> !step.text().isEmpty() && !step.kind().equals("DEAD_LETTERED"))
+                .filter(step -> among.isEmpty() || among.contains(step.stage()))
+                .map(InstanceInfo.Step::text)
+                .findFirst()
+                .orElse("");
+    }
+
+    static boolean hasReason(InstanceInfo info, String stage, String reason) {
+        return reason(info, stage).equals(reason)
+                || (stage.isEmpty()
+                        && parked(info).stream().anyMatch(at -> reason(info, at).equals(reason)));
+    }
+
     private static List<String> stagesIn(InstanceInfo info, Set<String> states) {
         return info.stages().stream()
                 .filter(stage -> states.contains(stage.state()))

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -124,11 +125,15 @@ public final class PipelineCalls implements PipelineAdmin {
     public List<PipelineInfo> list(String namespace) {
         PipelineFindRequest request =
                 PipelineFindRequest.newBuilder().setNamespace(namespace).build();
-        return await(() -> lane.call(Method.PIPELINE_FIND, request, PipelineFindResponse.parser()))
-                .getPipelinesList()
+        return await(() ->
+                        lane.call(Method.PIPELINE_FIND, request, PipelineFindResponse.parser())
+                                .thenApply(found ->
+                                        found.getPipelinesList().stream()
+                                                .map(head -> noted(lane, head))
+                                                .toList()))
                 .stream()
                 .sorted(Comparator.comparing(PipelineHead::getName))
-                .map(pipeline -> describe(pipeline.getName()))
+                .map(pipeline -> describe(pipeline, PATIENCE))
                 .toList();
     }
 
@@ -176,14 +181,7 @@ public final class PipelineCalls implements PipelineAdmin {
     @Override
     public List<InstanceInfo> instances(String name, InstanceFilter filter) {
         PipelineHead pipeline = find(name);
-        InstancesRequest.Builder request =
-                InstancesRequest.newBuilder()
-                        .setParked(filter.parked())
-                        .setOpen(filter.open())
-                        .setStage(filter.stage());
-        if (filter.key() != null) {
-            request.setKey(ByteString.copyFromUtf8(filter.key()));
-        }
+        InstancesRequest.Builder request = search(filter);
         List<InstanceInfo> found = new ArrayList<>();
         for (int partition = 0; partition < pipeline.getPartitions(); partition++) {
             request.setFrom(0);
@@ -201,6 +199,38 @@ public final class PipelineCalls implements PipelineAdmin {
             }
         }
         return List.copyOf(found);
+    }
+
+    @Override
+    public void visit(String name, InstanceFilter filter, Predicate<InstanceInfo> visitor) {
+        PipelineHead pipeline = find(name);
+        for (int partition = 0; partition < pipeline.getPartitions(); partition++) {
+            InstancesRequest.Builder request = search(filter).setDownFrom(Long.MAX_VALUE);
+            for (boolean more = true; more; ) {
+                InstancesResponse page = instances(pipeline, partition, request.build());
+                for (InstanceRow row : page.getInstancesList()) {
+                    more =
+                            more
+                                    && visitor.test(
+                                            PipelinesFromWire.instance(
+                                                    partition, row, page.getNowMs()));
+                }
+                more &= page.hasNext();
+                request.setDownFrom(page.getNext()).setFrom(page.getNext());
+            }
+        }
+    }
+
+    private static InstancesRequest.Builder search(InstanceFilter filter) {
+        InstancesRequest.Builder request =
+                InstancesRequest.newBuilder()
+                        .setParked(filter.parked())
+                        .setOpen(filter.open())
+                        .setStage(filter.stage())
+                        .setLimit(filter.limit());
+        return filter.key() == null
+                ? request
+                : request.setKey(ByteString.copyFromUtf8(filter.key()));
     }
 
     private InstancesResponse instances(

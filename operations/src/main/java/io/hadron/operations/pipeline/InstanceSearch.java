@@ -1,0 +1,146 @@
+package io.hadron.operations.pipeline;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.InstanceFilter;
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.proto.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/** Looks through all instances of a pipeline, and keeps only a few of them in memory. */
+record InstanceSearch(Call call, String pipeline) {
+    private static final int PAGE = 200;
+    private static final int ORDERS_AT_ONCE = 16;
+    private static final int MOST_REASONS = 1_000;
+    private static final int EXAMPLES = 5;
+    private static final Duration COUNTING = Duration.ofSeconds(5);
+    private static final Comparator<InstanceInfo> OLDEST_FIRST =
+            Comparator.comparing(InstanceInfo::started)
+                    .thenComparingInt(info -> info.id().length())
+                    .thenComparing(InstanceInfo::id);
+
+    List<InstanceInfo> newest(InstanceFilter filter, @Nullable String reason) {
+        TreeSet<InstanceInfo> found = new TreeSet<>(OLDEST_FIRST);
+        int page = reason == null ? filter.limit() : PAGE;
+        call.admin()
+                .pipelines()
+                .visit(
+                        pipeline,
+                        new InstanceFilter(
+                                filter.parked(), filter.open(), filter.stage(), filter.key(), page),
+                        info -> {
+                            if (reason == null || Stages.hasReason(info, filter.stage(), reason)) {
+                                found.add(info);
+                            }
+                            return found.size() <= filter.limit()
+                                    || !info.equals(found.pollFirst());
+                        });
+        return List.copyOf(found.reversed());
+    }
+
+    /** An instance counts once for each of its parked stages. */
+    ObjectNode failures(String stage) {
+        Deadline deadline = Deadline.after(COUNTING);
+        Map<List<String>, ObjectNode> reasons = new LinkedHashMap<>();
+        ObjectNode result = Json.object().put("parked", 0).put("complete", true);
+        visitParked(
+                stage,
+                info -> {
+                    increment(result, "parked");
+                    for (String at : stage.isEmpty() ? Stages.parked(info) : List.of(stage)) {
+                        count(reasons, at, info);
+                    }
+                    boolean more = !deadline.isOver() && reasons.size() < MOST_REASONS;
+                    result.put("complete", more);
+                    return more;
+                });
+        result.putArray("reasons")
+                .addAll(
+                        reasons.values().stream()
+                                .sorted(
+                                        Comparator.comparingLong(
+                                                row -> -row.path("count").asLong()))
+                                .toList());
+        return result;
+    }
+
+    private static void count(
+            Map<List<String>, ObjectNode> reasons, String stage, InstanceInfo info) {
+        String reason = Stages.reason(info, stage);
+        ObjectNode row =
+                reasons.computeIfAbsent(
+                        List.of(stage, reason),
+                        _ -> Json.object().put("stage", stage).put("reason", reason));
+        increment(row, "count");
+        if (row.path("instances").size() < EXAMPLES) {
+            row.withArrayProperty("instances").add(info.id());
+        }
+    }
+
+    private static void increment(ObjectNode node, String field) {
+        node.put(field, node.path(field).asLong() + 1);
+    }
+
+    /** Gives an order to every match, and returns the number for which it returned true. */
+    long change(InstanceChoice.ParkedFor chosen, Predicate<String> order) {
+        if (chosen.reason().isEmpty()) {
+            // Hidden reasons are empty too, so this would match instances of any reason.
+            throw OperationFailure.usage(
+                    "the reason is empty",
+                    "name the instances, or leave out --reason to choose all parked ones");
+        }
+        List<String> ids = new ArrayList<>();
+        AtomicLong changed = new AtomicLong();
+        visitParked(
+                chosen.stage(),
+                info -> {
+                    if (Stages.hasReason(info, chosen.stage(), chosen.reason())) {
+                        ids.add(info.id());
+                    }
+                    if (ids.size() == PAGE) {
+                        changed.addAndGet(orderAll(ids, order));
+                        ids.clear();
+                    }
+                    return true;
+                });
+        return changed.get() + orderAll(ids, order);
+    }
+
+    private static long orderAll(List<String> ids, Predicate<String> order) {
+        return ids.stream()
+                .gather(Gatherers.mapConcurrent(ORDERS_AT_ONCE, id -> orderOne(id, order)))
+                .filter(done -> done)
+                .count();
+    }
+
+    private static boolean orderOne(String id, Predicate<String> order) {
+        try {
+            return order.test(id);
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.UNKNOWN_INSTANCE && e.code() != ErrorCode.INSTANCE_STATE) {
+                throw e;
+            }
+            return false; // it has ended meanwhile, or can only be cancelled
+        }
+    }
+
+    private void visitParked(String stage, Predicate<InstanceInfo> visitor) {
+        call.admin()
+                .pipelines()
+                .visit(pipeline, new InstanceFilter(true, false, stage, null, PAGE), visitor);
+    }
+}
