@@ -150,6 +150,12 @@ public final class GroupOperations {
         }
     }
 
+    /** Returns the number of messages that the group has handed out on this partition. */
+    public static long delivered(ConsumerController controller, ObjectId group) {
+        GroupStatus status = controller.leader().status(group);
+        return status == null ? 0 : status.counters().delivered();
+    }
+
     private static void lag(
             ConsumerController controller, GroupStatus status, long toleranceMs, LagSink then) {
         ReplicaLog log = controller.partition().log();

@@ -6,6 +6,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.FetchRequest;
@@ -117,7 +118,7 @@ public final class FetchCall implements PartitionReader {
     }
 
     private void found(List<StoredBatch> batches) {
-        if (!batches.isEmpty()) {
+        if (!batches.isEmpty() && !SystemStreams.contains(partition.place().name())) {
             partition
                     .traffic()
                     .delivered(

@@ -4,6 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.partition.Intent;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
@@ -221,12 +222,14 @@ public final class ReadChannel implements PartitionReader {
         }
         ReadPush header = header().build();
         credit -= bytes;
-        partition
-                .traffic()
-                .delivered(
-                        partition.place().stream(),
-                        batches.getLast().lastOffset() + 1 - next,
-                        bytes);
+        if (!SystemStreams.contains(partition.place().name())) {
+            partition
+                    .traffic()
+                    .delivered(
+                            partition.place().stream(),
+                            batches.getLast().lastOffset() + 1 - next,
+                            bytes);
+        }
         next = batches.getLast().lastOffset() + 1;
         feed.push(header, batches.stream().map(StoredBatch::payload).toList());
     }

@@ -63,7 +63,7 @@ final class LocalFigures implements TrafficObserver {
     synchronized NodeFigures sample() {
         List<NodeFigures.Row> rows = new ArrayList<>();
         streams.forEach((name, counters) -> rows.add(row(name, counters)));
-        return new NodeFigures(row("", totals), rows, List.of(), List.of());
+        return new NodeFigures(row("", totals), rows, List.of(), List.of(), List.of());
     }
 
     private static NodeFigures.Row row(String object, Map<String, Long> counters) {

@@ -112,10 +112,19 @@ public final class BrokerMetrics implements AutoCloseable {
                 .register(registry);
     }
 
-    /** Samples the main meters. May wait for the shards, as a scrape does. */
+    /**
+     * Samples the main meters, for one caller: the latency covers the time since the last call. May
+     * wait for the shards, as a scrape does.
+     */
     public NodeFigures figures() {
+        List<GroupLag> lags = lag.sample();
+        var running = pipelines.sample();
         Map<String, Long> gauges =
                 Map.of(
+                        "lag",
+                        lags.stream().mapToLong(GroupLag::messages).sum(),
+                        "produceP99Micros",
+                        streams.recentP99Micros(),
                         "connections",
                         network.connections(),
                         "diskUsedBytes",
@@ -126,9 +135,10 @@ public final class BrokerMetrics implements AutoCloseable {
                         value("process.resident.memory.bytes"));
         return new NodeFigures(
                 new NodeFigures.Row("", streams.totals(), gauges),
-                byStream.rows(),
-                lag.rows(),
-                pipelines.rows());
+                byStream.rows(lags),
+                lags.stream().map(GroupLagCollector::row).toList(),
+                pipelines.stageRows(running),
+                running.entrySet().stream().map(PipelineCollector::row).toList());
     }
 
     private long value(String gauge) {

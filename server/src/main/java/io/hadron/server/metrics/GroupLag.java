@@ -1,9 +1,22 @@
 package io.hadron.server.metrics;
 
+import java.util.Map;
+
 /**
  * The lag of a consumer group, over all partitions that this node leads.
  *
  * @param messages number of unfinished messages
  * @param millis age of the oldest unfinished message; 0 if there is none
+ * @param delivered messages that were handed out, by partition
  */
-public record GroupLag(String namespace, String group, String stream, long messages, long millis) {}
+public record GroupLag(
+        String namespace,
+        String group,
+        String stream,
+        long messages,
+        long millis,
+        Map<Integer, Long> delivered) {
+    public GroupLag(String namespace, String group, String stream, long messages, long millis) {
+        this(namespace, group, stream, messages, millis, Map.of());
+    }
+}

@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -67,18 +68,18 @@ final class GroupLagCollector implements MultiCollector {
         return MetricSnapshots.of(messages.build(), seconds.build(), omitted);
     }
 
-    List<NodeFigures.Row> rows() {
-        return sample().stream().map(GroupLagCollector::row).toList();
-    }
-
-    private static NodeFigures.Row row(GroupLag lag) {
+    static NodeFigures.Row row(GroupLag lag) {
+        Map<Integer, Map<String, Long>> partitions = new HashMap<>();
+        lag.delivered()
+                .forEach((index, count) -> partitions.put(index, Map.of("recordsOut", count)));
         return new NodeFigures.Row(
                 "Group/" + lag.namespace() + "/" + lag.group(),
                 Map.of(),
-                Map.of("lag", lag.messages(), "lagMs", lag.millis()));
+                Map.of("lag", lag.messages(), "lagMs", lag.millis()),
+                partitions);
     }
 
-    private List<GroupLag> sample() {
+    List<GroupLag> sample() {
         try {
             return source.get();
         } catch (RuntimeException e) {

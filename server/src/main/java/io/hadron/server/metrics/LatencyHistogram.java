@@ -22,6 +22,7 @@ public final class LatencyHistogram {
     private final long[] scaled;
     private final double scale;
     private final LongAdder[] counts;
+    private final long[] countedBefore;
     private final LongAdder sum = new LongAdder();
 
     private LatencyHistogram(double[] bounds, double scale) {
@@ -30,6 +31,7 @@ public final class LatencyHistogram {
         this.scale = scale;
         scaled = Arrays.stream(bounds).mapToLong(bound -> Math.round(bound * scale)).toArray();
         counts = new LongAdder[this.bounds.length];
+        countedBefore = new long[counts.length];
         Arrays.setAll(counts, i -> new LongAdder());
     }
 
@@ -66,6 +68,27 @@ public final class LatencyHistogram {
             all += count.sum();
         }
         return all;
+    }
+
+    /**
+     * Estimates a quantile of the values since the last call, within its bucket; 0 without values.
+     */
+    synchronized long recentQuantile(double quantile) {
+        long[] recent = new long[counts.length];
+        for (int i = 0; i < recent.length; i++) {
+            recent[i] = counts[i].sum() - countedBefore[i];
+            countedBefore[i] += recent[i];
+        }
+        double rank = quantile * Arrays.stream(recent).sum();
+        long lower = 0;
+        for (int i = 0; i < scaled.length && rank > 0; i++) {
+            if (rank <= recent[i]) {
+                return lower + Math.round((scaled[i] - lower) * rank / recent[i]);
+            }
+            rank -= recent[i];
+            lower = scaled[i];
+        }
+        return lower;
     }
 
     HistogramDataPointSnapshot snapshot(Labels labels) {

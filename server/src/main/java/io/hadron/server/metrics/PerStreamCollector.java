@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,11 +67,19 @@ public final class PerStreamCollector implements MultiCollector {
         return totals.computeIfAbsent(stream, _ -> new StreamTotals());
     }
 
-    List<NodeFigures.Row> rows() {
-        return held().stream().map(this::row).toList();
+    List<NodeFigures.Row> rows(List<GroupLag> groups) {
+        Map<String, Long> lags = new HashMap<>();
+        groups.forEach(group ->
+                lags.merge(group.namespace() + "/" + group.stream(), group.messages(), Long::sum));
+        return held().stream()
+                .map(stream ->
+                        row(
+                                stream,
+                                lags.getOrDefault(stream.namespace() + "/" + stream.name(), 0L)))
+                .toList();
     }
 
-    private NodeFigures.Row row(HeldStream stream) {
+    private NodeFigures.Row row(HeldStream stream, long lag) {
         StreamTotals own = of(stream.id());
         return new NodeFigures.Row(
                 "Stream/" + stream.namespace() + "/" + stream.name(),
@@ -85,7 +94,7 @@ public final class PerStreamCollector implements MultiCollector {
                         own.bytesOut.sum(),
                         "deadLetters",
                         own.deadLetters.sum()),
-                stream.bytes() == 0 ? Map.of() : Map.of("sizeBytes", stream.bytes()));
+                stream.bytes() == 0 ? Map.of() : Map.of("sizeBytes", stream.bytes(), "lag", lag));
     }
 
     /** Returns the streams of this node, and forgets the totals of all others. */

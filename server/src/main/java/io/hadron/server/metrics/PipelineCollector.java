@@ -149,10 +149,33 @@ public final class PipelineCollector implements MultiCollector {
                 histogram());
     }
 
+    Map<String, List<PipelineFigures>> sample() {
+        return source.get();
+    }
+
+    static NodeFigures.Row row(Map.Entry<String, List<PipelineFigures>> pipeline) {
+        var row =
+                new NodeFigures.Row(
+                        "Pipeline/" + pipeline.getKey(),
+                        Map.of(),
+                        new HashMap<>(),
+                        new HashMap<>());
+        for (PipelineFigures part : pipeline.getValue()) {
+            row.gauges().merge("lag", part.getLag(), Long::sum);
+            row.gauges().merge("open", part.getOpen(), Long::sum);
+            row.gauges().merge("parked", part.getParked(), Long::sum);
+            row.replicated()
+                    .put(
+                            part.getPartition(),
+                            Map.of("started", part.getStarted(), "done", part.getDone()));
+        }
+        return row;
+    }
+
     /** A stage keeps its counters while this node leads none of its partitions. */
-    List<NodeFigures.Row> rows() {
+    List<NodeFigures.Row> stageRows(Map<String, List<PipelineFigures>> sample) {
         Map<String, NodeFigures.Row> rows = new HashMap<>();
-        for (var pipeline : source.get().entrySet()) {
+        for (var pipeline : sample.entrySet()) {
             for (PipelineFigures part : pipeline.getValue()) {
                 for (StageFigures stage : part.getStagesList()) {
                     Map<String, Long> gauges =

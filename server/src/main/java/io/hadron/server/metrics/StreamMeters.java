@@ -1,6 +1,7 @@
 package io.hadron.server.metrics;
 
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Meters of records: produced, delivered to readers and consumers, and settled by groups. */
@@ -69,6 +70,10 @@ public final class StreamMeters {
                 redelivered.sum(),
                 "deadLetters",
                 deadLettered.sum());
+    }
+
+    long recentP99Micros() {
+        return TimeUnit.NANOSECONDS.toMicros(produce.recentQuantile(0.99));
     }
 
     /** A batch was committed. */

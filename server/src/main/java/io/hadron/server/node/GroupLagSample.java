@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Collects the lag of consumer groups from the shards, for each scrape of the metrics. Leaves out
@@ -29,7 +30,9 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
     /** Prefix of the groups with which the command line sends dead letters back. */
     private static final String REDRIVE = "redrive.";
 
-    private record Lag(long messages, long millis) {}
+    private static final String REDRIVE_PIPELINE = "redrive-pipeline.";
+
+    private record Lag(long messages, long millis, int partition, long delivered) {}
 
     private final Supplier<MetadataView> metadata;
     private final Partitions partitions;
@@ -77,6 +80,9 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
      */
     static boolean isRedrive(MetadataView view, GroupInfo group) {
         String name = group.name().name().value();
+        if (name.startsWith(REDRIVE_PIPELINE)) {
+            return true;
+        }
         return name.startsWith(REDRIVE)
                 && view.groups().stream()
                         .anyMatch(of ->
@@ -98,7 +104,9 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
                 group.name().name().value(),
                 group.spec().stream().value(),
                 parts.stream().mapToLong(Lag::messages).sum(),
-                parts.stream().mapToLong(Lag::millis).max().orElse(0));
+                parts.stream().mapToLong(Lag::millis).max().orElse(0),
+                parts.stream()
+                        .collect(Collectors.toMap(Lag::partition, Lag::delivered, Math::max)));
     }
 
     /** The group's lag on the partitions that this node leads. */
@@ -113,11 +121,17 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
                     .shard()
                     .execute(() -> {
                         if (consumers.isLeading()) {
+                            int index = consumers.partition().place().index();
+                            long delivered = GroupOperations.delivered(consumers, group.id());
                             GroupOperations.lag(
                                     consumers,
                                     group.id(),
                                     (messages, millis) ->
-                                            part.complete(Optional.of(new Lag(messages, millis))),
+                                            part.complete(
+                                                    Optional.of(
+                                                            new Lag(
+                                                                    messages, millis, index,
+                                                                    delivered))),
                                     () -> part.complete(Optional.empty()));
                         } else {
                             part.complete(Optional.empty());

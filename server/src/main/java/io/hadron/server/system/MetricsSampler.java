@@ -24,42 +24,57 @@ final class MetricsSampler {
                     .reversed()
                     .thenComparing(Row::object);
 
-    private Map<String, Map<String, Long>> before = Map.of();
+    private static final Comparator<Row> FURTHEST_BEHIND_FIRST =
+            Comparator.<Row>comparingLong(row -> sum(row.gauges()))
+                    .reversed()
+                    .thenComparing(BUSIEST_FIRST);
+
+    private Map<String, Row> before = Map.of();
 
     JsonText sample(NodeFigures figures, long timeMs, long intervalMs) {
-        Map<String, Map<String, Long>> now = new HashMap<>();
+        Map<String, Row> now = new HashMap<>();
         JsonText sample =
                 new JsonText()
                         .put("time", Instant.ofEpochMilli(timeMs).toString())
                         .put("intervalMs", intervalMs)
                         .put("totals", json(growth(figures.totals(), now)))
-                        .putObjects("streams", busiest(figures.streams(), now))
-                        .putObjects("groups", busiest(figures.groups(), now))
-                        .putObjects("stages", busiest(figures.stages(), now));
+                        .putObjects("streams", busiest(figures.streams(), BUSIEST_FIRST, now))
+                        .putObjects("groups", busiest(figures.groups(), FURTHEST_BEHIND_FIRST, now))
+                        .putObjects("stages", busiest(figures.stages(), BUSIEST_FIRST, now))
+                        .putObjects("pipelines", busiest(figures.pipelines(), BUSIEST_FIRST, now));
         before = now;
         return sample;
     }
 
-    private List<JsonText> busiest(List<Row> rows, Map<String, Map<String, Long>> now) {
+    private List<JsonText> busiest(List<Row> rows, Comparator<Row> rank, Map<String, Row> now) {
         List<Row> grown = new ArrayList<>();
         rows.forEach(row -> grown.add(growth(row, now)));
         return grown.stream()
                 .filter(row -> !row.gauges().isEmpty() || sum(row.counters()) > 0)
-                .sorted(BUSIEST_FIRST)
+                .sorted(rank)
                 .limit(BUSIEST)
                 .map(MetricsSampler::json)
                 .toList();
     }
 
-    private Row growth(Row row, Map<String, Map<String, Long>> now) {
-        now.put(row.object(), row.counters());
-        Map<String, Long> old = before.getOrDefault(row.object(), Map.of());
+    private Row growth(Row row, Map<String, Row> now) {
+        now.put(row.object(), row);
+        Row old = before.getOrDefault(row.object(), new Row("", Map.of(), Map.of()));
         Map<String, Long> grown = new HashMap<>();
         row.counters()
                 .forEach((name, value) -> {
-                    long since = value - old.getOrDefault(name, 0L);
+                    long since = value - old.counters().getOrDefault(name, 0L);
                     grown.put(name, since < 0 ? value : since);
                 });
+        for (var partition : row.replicated().entrySet()) {
+            // A partition that is new here brings the counts of its earlier leaders.
+            Map<String, Long> earlier = old.replicated().getOrDefault(partition.getKey(), Map.of());
+            earlier.forEach((name, value) ->
+                    grown.merge(
+                            name,
+                            Math.max(0, partition.getValue().getOrDefault(name, 0L) - value),
+                            Long::sum));
+        }
         return new Row(row.object(), grown, row.gauges());
     }
 

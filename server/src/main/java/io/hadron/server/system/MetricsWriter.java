@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 final class MetricsWriter implements WriterLoop.Round {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsWriter.class);
     private static final long PERIOD_MS = 10_000;
+    private static final long HURRIED_PERIOD_MS = 2_000;
+    private static final long HURRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final MetricsSampler sampler = new MetricsSampler();
     private final Supplier<NodeFigures> figures;
@@ -26,6 +28,7 @@ final class MetricsWriter implements WriterLoop.Round {
     private final LongSupplier nanoTime;
     private long sampledNanos;
     private long samples;
+    private volatile long hurriedUntilNanos;
     private @Nullable SystemRecord unwritten;
 
     MetricsWriter(
@@ -38,12 +41,22 @@ final class MetricsWriter implements WriterLoop.Round {
         this.source = source;
         this.nanoTime = nanoTime;
         this.sampledNanos = nanoTime.getAsLong();
+        this.hurriedUntilNanos = sampledNanos;
+    }
+
+    /** Shortens the period for the next seconds. Any thread. */
+    void hurry() {
+        hurriedUntilNanos = nanoTime.getAsLong() + HURRY_NANOS;
+    }
+
+    private long periodMs() {
+        return hurriedUntilNanos - nanoTime.getAsLong() > 0 ? HURRIED_PERIOD_MS : PERIOD_MS;
     }
 
     @Override
     public long run() throws RequestFailure, InterruptedException {
         long intervalMs = sinceSampleMs();
-        if (unwritten == null && (samples == 0 || intervalMs >= PERIOD_MS)) {
+        if (unwritten == null && (samples == 0 || intervalMs >= periodMs())) {
             long timeMs = System.currentTimeMillis();
             JsonText data = sampler.sample(figures.get(), timeMs, Math.max(1, intervalMs));
             sampledNanos += TimeUnit.MILLISECONDS.toNanos(intervalMs);
@@ -58,7 +71,7 @@ final class MetricsWriter implements WriterLoop.Round {
             LOG.warn("a sample does not fit into _hadron/metrics; raise limits.maxBatch");
         }
         unwritten = null;
-        return PERIOD_MS - sinceSampleMs();
+        return periodMs() - sinceSampleMs();
     }
 
     private long sinceSampleMs() {

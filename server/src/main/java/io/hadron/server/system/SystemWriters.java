@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  */
 public final class SystemWriters implements AutoCloseable {
     private static final long LAST_WRITE_MS = 2_000;
+    private static final int FEW_CONTROL_GROUPS = 1_000;
 
     /** For this time after the streams appeared, a reader waits for their first records. */
     private static final long NEW_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -53,6 +54,8 @@ public final class SystemWriters implements AutoCloseable {
     private final AuditWriter auditWriter;
     private final WriterLoop audit;
     private final WriterLoop events;
+    private final MetricsWriter samples;
+    private final WriterLoop sampling;
     private final List<WriterLoop> loops;
     private final FirstRecords first;
     private final boolean existed;
@@ -76,9 +79,10 @@ public final class SystemWriters implements AutoCloseable {
                         SystemStreams.EVENTS,
                         new EventWriter(
                                 host.metadata(), host.partitions(), host.buffers(), source));
-        MetricsWriter samples =
+        this.samples =
                 new MetricsWriter(figures, producer(SystemStreams.METRICS), source, nanoTime);
-        this.loops = List.of(audit, events, loop(SystemStreams.METRICS, samples));
+        this.sampling = loop(SystemStreams.METRICS, samples);
+        this.loops = List.of(audit, events, sampling);
         this.first = new FirstRecords(host.peers(), this::flush);
     }
 
@@ -114,6 +118,21 @@ public final class SystemWriters implements AutoCloseable {
             writers.start();
         }
         return writers;
+    }
+
+    /**
+     * Samples every two seconds for a while, for live charts. Returns false, and changes nothing,
+     * if a sample is costly or a chart needs those of other nodes too.
+     */
+    public boolean sampleOften() {
+        MetadataView view = host.metadata().get();
+        boolean cheap =
+                view.nodes().size() == 1 && view.controlGroups().size() <= FEW_CONTROL_GROUPS;
+        if (cheap) {
+            samples.hurry();
+            sampling.wake();
+        }
+        return cheap;
     }
 
     /** Takes a message of another node. Returns at once. */

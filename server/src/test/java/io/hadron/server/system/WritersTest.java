@@ -124,7 +124,11 @@ class WritersTest {
                         .mapToObj(i -> new Row("s" + i, Map.of("recordsIn", i * records), Map.of()))
                         .toList();
         return new NodeFigures(
-                new Row("", Map.of("recordsIn", records), Map.of()), streams, List.of(), List.of());
+                new Row("", Map.of("recordsIn", records), Map.of()),
+                streams,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     @Test
@@ -149,6 +153,45 @@ class WritersTest {
                         "\"s51\"")
                 .doesNotContain("\"s50\"");
         assertThat(written.get(2)).contains("\"intervalMs\":60000,\"totals\":{\"recordsIn\":3}");
+    }
+
+    @Test
+    void aWatchedNodeSamplesEveryTwoSecondsForAWhile() throws Exception {
+        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, () -> nanos);
+        metrics.run();
+        metrics.hurry();
+        nanos = 2_000_000_000L;
+        assertThat(metrics.run()).isEqualTo(2_000);
+        assertThat(written).hasSize(2);
+        nanos = 60_000_000_000L;
+        assertThat(metrics.run()).isEqualTo(10_000);
+    }
+
+    @Test
+    void aPartitionThatMovesHereBringsNoGrowth() {
+        MetricsSampler sampler = new MetricsSampler();
+        sampler.sample(pipeline(Map.of(0, Map.of("done", 500L))), 0, 1);
+        assertThat(
+                        sampler.sample(
+                                        pipeline(
+                                                Map.of(
+                                                        0,
+                                                        Map.of("done", 507L),
+                                                        1,
+                                                        Map.of("done", 9_000L))),
+                                        1,
+                                        1)
+                                .toString())
+                .contains("\"done\":7}");
+    }
+
+    private static NodeFigures pipeline(Map<Integer, Map<String, Long>> partitions) {
+        return new NodeFigures(
+                new Row("", Map.of(), Map.of()),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(new Row("p", Map.of(), Map.of(), partitions)));
     }
 
     @Test
