@@ -3,12 +3,20 @@ package io.hadron.operations.group;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.DelayedMessage;
+import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.operations.Json;
 import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Consumer groups as JSON with stable field names. */
 public final class GroupJson {
+
+    /** Finds the last match: the text may begin with a key, which can imitate the rest. */
+    private static final Pattern AWAITED = Pattern.compile("(?s)^.* for offset ([0-9]{1,18})");
+
+    private static final Pattern TRANSACTION = Pattern.compile("transaction ([0-9]+-[0-9a-f]+)");
 
     private GroupJson() {}
 
@@ -133,6 +141,18 @@ public final class GroupJson {
 
     private static long sum(GroupInfo group, ToLongFunction<GroupInfo.Partition> field) {
         return group.partitions().stream().mapToLong(field).sum();
+    }
+
+    /** Returns the message or the transaction that an explained message waits for, if any. */
+    static ObjectNode obstacle(Explanation explanation) {
+        boolean behindKey = explanation.reason().equals("BEHIND_KEY");
+        Matcher found = (behindKey ? AWAITED : TRANSACTION).matcher(explanation.text());
+        if (!found.find()) {
+            return Json.object();
+        }
+        return behindKey
+                ? Json.object().put("blockedBy", Long.parseLong(found.group(1)))
+                : Json.object().put("transaction", found.group(1));
     }
 
     static ObjectNode delayed(DelayedMessage message) {

@@ -1,11 +1,13 @@
 package io.hadron.operations.group;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.admin.SeekOptions;
 import io.hadron.client.admin.SeekResult;
 import io.hadron.operations.Call;
@@ -28,6 +30,14 @@ public final class GroupOperations {
     public static Report<List<ObjectNode>> list(Call call, String namespace) {
         List<GroupInfo> groups = call.admin().groups(namespace);
         return report(groups.stream().map(group -> row(group, groups)).toList(), List.of(), groups);
+    }
+
+    /** Lists the groups of a stream. */
+    public static Report<List<ObjectNode>> listOf(Call call, ObjectRef stream) {
+        List<GroupInfo> all = call.admin().groups(stream.namespace());
+        List<GroupInfo> own =
+                all.stream().filter(group -> group.stream().equals(stream.name())).toList();
+        return report(own.stream().map(group -> row(group, all)).toList(), List.of(), own);
     }
 
     /** The group of a redrive has no consumer that could lag. */
@@ -57,15 +67,7 @@ public final class GroupOperations {
             StartAt start,
             @Nullable Integer partition,
             boolean dropDelayed) {
-        GroupInfo before = call.admin().group(name);
-        Starts.check(call, "--to", start, before.namespace() + "/" + before.stream());
-        int last = before.partitionCount() - 1;
-        if (partition != null && (partition < 0 || partition > last)) {
-            throw new OperationFailure(
-                    FailureKind.NOT_FOUND,
-                    "the stream of " + name + " has no partition " + partition,
-                    "its partitions are 0 to " + last);
-        }
+        checkSeek(call, name, start, partition);
         SeekResult result =
                 call.admin()
                         .seek(
@@ -82,6 +84,52 @@ public final class GroupOperations {
                             + " delayed messages before the new position still come when they are due; --drop-delayed skips them too");
         }
         return report(node, notes, List.of(result.group()));
+    }
+
+    /** Tells the lag that {@link #seek} would leave, and changes nothing. */
+    public static Report<ObjectNode> previewSeek(
+            Call call, String name, StartAt start, @Nullable Integer partition) {
+        GroupInfo group = checkSeek(call, name, start, partition);
+        List<PartitionOffsets> targets =
+                call.admin().offsets(group.namespace() + "/" + group.stream(), start);
+        ArrayNode rows = Json.array();
+        long total = 0;
+        for (GroupInfo.Partition now : group.partitions()) {
+            PartitionOffsets target = targets.get(now.index());
+            boolean moves = partition == null || partition == now.index();
+            if (moves
+                    && (target.offset() < target.lowMark()
+                            || target.offset() > target.committedEnd())) {
+                throw OperationFailure.usage(
+                        "partition " + now.index() + " has no offset " + target.offset(),
+                        "choose one from " + target.lowMark() + " to " + target.committedEnd());
+            }
+            long newLag = moves ? target.records() : now.lag();
+            total += newLag;
+            rows.addObject()
+                    .put("partition", now.index())
+                    .put("head", now.offsets().head())
+                    .put("offset", moves ? target.offset() : now.offsets().head())
+                    .put("lag", now.lag())
+                    .put("newLag", newLag);
+        }
+        ObjectNode preview =
+                Json.object().put("lag", group.lag()).put("newLag", total).set("partitions", rows);
+        return report(preview, List.of(), List.of(group));
+    }
+
+    private static GroupInfo checkSeek(
+            Call call, String name, StartAt start, @Nullable Integer partition) {
+        GroupInfo group = call.admin().group(name);
+        Starts.check(call, "--to", start, group.namespace() + "/" + group.stream());
+        int last = group.partitionCount() - 1;
+        if (partition != null && (partition < 0 || partition > last)) {
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
+                    "the stream of " + name + " has no partition " + partition,
+                    "its partitions are 0 to " + last);
+        }
+        return group;
     }
 
     /**
@@ -129,7 +177,8 @@ public final class GroupOperations {
                 .put("offset", offset)
                 .put("group", name)
                 .put("reason", explanation.reason())
-                .put("text", explanation.text());
+                .put("text", explanation.text())
+                .setAll(GroupJson.obstacle(explanation));
     }
 
     private static Report<ObjectNode> report(GroupInfo group) {
