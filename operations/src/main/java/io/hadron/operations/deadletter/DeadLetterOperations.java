@@ -26,7 +26,11 @@ public final class DeadLetterOperations {
 
     /** Lists the groups and pipelines with a dead-letter stream; an empty namespace = all. */
     public static List<ObjectNode> list(Call call, String namespace) {
-        List<GroupInfo> groups = call.admin().groups(namespace);
+        return list(call, namespace, call.admin().groups(namespace));
+    }
+
+    /** Lists them for a caller that has the groups of the namespace already. */
+    public static List<ObjectNode> list(Call call, String namespace, List<GroupInfo> groups) {
         List<ObjectNode> rows = new ArrayList<>();
         for (GroupInfo group : groups) {
             if (!group.deadLetter().isEmpty()) {
@@ -60,6 +64,8 @@ public final class DeadLetterOperations {
                 all.stream()
                         .filter(other -> other.namespace().equals(owner.namespace()))
                         .filter(other -> other.name().equals(redrive))
+                        .filter(other ->
+                                other.stream().equals(owner.deadLetter()) && other.isComplete())
                         .mapToLong(GroupInfo::lag)
                         .findFirst()
                         .orElseGet(() -> withoutMemory(call, owner, records));

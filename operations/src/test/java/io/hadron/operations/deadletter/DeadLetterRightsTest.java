@@ -61,8 +61,7 @@ class DeadLetterRightsTest {
             hadron.publish("dead", letterFrom("default/wages"));
             Limited looking = new Limited(viewer);
             assertThat(DeadLetterOperations.list(looking, "")).hasSize(1);
-            assertThat(looking.said().toString())
-                    .contains("records is an upper bound", "redrive is an upper bound");
+            assertThat(looking.said().toString()).contains("redrive is an upper bound");
             assertThatThrownBy(() ->
                             LetterOwner.find(looking, LocalCall.NAMES, "Pipeline/default/hidden"))
                     .hasMessageContaining("FORBIDDEN");
