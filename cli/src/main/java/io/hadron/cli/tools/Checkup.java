@@ -6,7 +6,10 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
 import io.hadron.operations.cluster.AuditTrail;
+import io.hadron.operations.finding.Finding;
+import io.hadron.operations.finding.Findings;
 import io.hadron.proto.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,7 +41,28 @@ final class Checkup {
         for (int port : PORTS) {
             port(port, isUp);
         }
+        if (isUp && checks.stream().noneMatch(check -> check.state() == Check.State.FAIL)) {
+            findings();
+        }
         return checks;
+    }
+
+    /** Findings only warn: scripts take the exit code for the state of their own environment. */
+    private void findings() {
+        Report<List<Finding>> report = new Findings().check(session, session.listedNamespace());
+        report.notes().forEach(session::say);
+        for (Finding finding : report.json()) {
+            boolean listedAbove =
+                    finding.kind() == Finding.Kind.EXPIRING_CERTIFICATE
+                            || (finding.kind() == Finding.Kind.LOW_DISK && finding.critical());
+            if (!listedAbove) {
+                String advice =
+                        finding.details().path("advice").asText()
+                                + " "
+                                + finding.details().path("command").asText();
+                checks.add(Check.warn(finding.kind().word(), finding.text(), advice.strip()));
+            }
+        }
     }
 
     private void java() {

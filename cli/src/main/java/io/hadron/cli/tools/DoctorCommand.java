@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "doctor",
-        description = "Check the local environment: JDK, ports, connection, versions, disk.")
+        description =
+                "Check the local environment: JDK, ports, connection, versions, disk. Also warn of troubles in the cluster.")
 public final class DoctorCommand extends CliCommand {
     @Override
     protected int run(Session session) {

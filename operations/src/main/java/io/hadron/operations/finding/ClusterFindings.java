@@ -1,0 +1,167 @@
+package io.hadron.operations.finding;
+
+import static io.hadron.operations.finding.Finding.counted;
+
+import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.SecurityStatus;
+import io.hadron.client.admin.TransactionInfo;
+import io.hadron.client.admin.TransactionList;
+import io.hadron.operations.Figures;
+import io.hadron.operations.finding.Finding.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The rules for nodes, replicas, certificates and transactions. */
+final class ClusterFindings {
+    private static final Duration OLD_TRANSACTION = Duration.ofSeconds(30);
+    private static final String STATUS = "hadron cluster status";
+
+    /** A node's warnings about its certificates begin with the section of their settings. */
+    private static final Pattern CERTIFICATE = Pattern.compile("[a-z]+\\.tls: ");
+
+    private ClusterFindings() {}
+
+    static List<Finding> of(ClusterStatus status) {
+        List<Finding> found = new ArrayList<>();
+        for (ClusterStatus.Node node : status.nodes()) {
+            String object = "Node/" + node.id();
+            String describe = "hadron node describe " + node.id();
+            if (!node.state().equals("up")) {
+                found.add(
+                        Kind.NODE_DOWN
+                                .at(
+                                        object,
+                                        "Node " + node.id() + " at " + node.address() + " is down.")
+                                .criticalIf(true)
+                                .advise(
+                                        "Start it again, or remove it if it is gone for good.",
+                                        describe));
+            } else if (node.diskFull() || node.diskLow()) {
+                found.add(
+                        Kind.LOW_DISK
+                                .at(
+                                        object,
+                                        "The disk of node "
+                                                + node.id()
+                                                + (node.diskFull()
+                                                        ? " is full, and the node takes no records."
+                                                        : " is nearly full."))
+                                .criticalIf(node.diskFull())
+                                .advise(
+                                        "Shorten a retention, delete streams, or enlarge the disk.",
+                                        describe));
+            }
+        }
+        if (status.controllerLeader().isEmpty()) {
+            found.add(
+                    Kind.LOST_REPLICAS
+                            .at(
+                                    Finding.CLUSTER,
+                                    "The cluster controller has no leader, so neither objects nor leaders can change.")
+                            .criticalIf(true)
+                            .advise(
+                                    "Start or reconnect a majority of the nodes "
+                                            + String.join(", ", status.controllerVoters())
+                                            + ".",
+                                    STATUS));
+        }
+        addReplicas(found, status.groups());
+        return found;
+    }
+
+    /** One lost node concerns nearly every stream, so all streams share a finding. */
+    private static void addReplicas(List<Finding> found, ClusterStatus.Groups logs) {
+        int stopped = Math.max(logs.unavailable(), logs.leaderless());
+        if (stopped > 0) {
+            found.add(replicas(logs, true, "No leader can write to ", stopped));
+        } else if (logs.underReplicated() > 0) {
+            found.add(
+                    replicas(
+                            logs,
+                            false,
+                            "Replicas are missing or behind in ",
+                            logs.underReplicated()));
+        }
+    }
+
+    private static Finding replicas(
+            ClusterStatus.Groups logs, boolean stopped, String trouble, int count) {
+        List<String> streams =
+                logs.troubles().stream()
+                        .filter(one -> !stopped || !one.state().equals("under-replicated"))
+                        .map(ClusterStatus.Trouble::group)
+                        .map(log -> log.substring(log.indexOf(' ') + 1, log.lastIndexOf('/')))
+                        .distinct()
+                        .sorted(Comparator.comparing(name -> name.startsWith("_")))
+                        .limit(3)
+                        .toList();
+        String examples =
+                streams.isEmpty() ? "" : ", such as those of " + String.join(", ", streams);
+        return Kind.LOST_REPLICAS
+                .at(
+                        streams.size() == 1 ? "Stream/" + streams.getFirst() : Finding.CLUSTER,
+                        trouble
+                                + Figures.count(count)
+                                + " of "
+                                + counted(logs.total(), "log")
+                                + examples
+                                + ".")
+                .criticalIf(stopped)
+                .advise(
+                        "Start the missing nodes; their replicas then catch up. If all nodes run, their logs name the cause.",
+                        STATUS)
+                .with("count", count);
+    }
+
+    static List<Finding> of(SecurityStatus status) {
+        List<Finding> found = new ArrayList<>();
+        for (SecurityStatus.Node node : status.nodes()) {
+            String object = "Node/" + node.id();
+            if (!node.silence().isEmpty()) {
+                found.add(
+                        Finding.unchecked(
+                                object, "The certificates of node " + node.id(), node.silence()));
+            }
+            for (SecurityStatus.Warning warning : node.warnings()) {
+                if (CERTIFICATE.matcher(warning.text()).lookingAt()) {
+                    found.add(
+                            Kind.EXPIRING_CERTIFICATE
+                                    .at(object, "Node " + node.id() + ", " + warning.text())
+                                    .advise("Replace the node's certificate files.", ""));
+                }
+            }
+        }
+        return found;
+    }
+
+    static List<Finding> of(TransactionList list) {
+        List<Finding> found = new ArrayList<>();
+        if (!list.unanswered().isEmpty()) {
+            found.add(
+                    Finding.unchecked(
+                            Finding.CLUSTER, "Some transactions", list.unanswered().getFirst()));
+        }
+        for (TransactionInfo one : list.transactions()) {
+            if (one.age().compareTo(OLD_TRANSACTION) >= 0) {
+                Finding old =
+                        Kind.OLD_TRANSACTION.at(
+                                "Transaction/" + one.id(),
+                                "Transaction "
+                                        + one.id()
+                                        + " has been unfinished for "
+                                        + Figures.age(one.age().toMillis())
+                                        + ", and readers wait for it.");
+                found.add(
+                        one.state() == TransactionInfo.Phase.OPEN
+                                ? old.advise(
+                                        "Abort it if its client hangs.",
+                                        "hadron tx abort " + one.id())
+                                : old.advise("It ends when its partitions have leaders.", STATUS));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,130 @@
+package io.hadron.operations.finding;
+
+import static io.hadron.operations.finding.Finding.counted;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.Admin;
+import io.hadron.client.admin.GroupInfo;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.NotingCall;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.deadletter.DeadLetterOperations;
+import io.hadron.operations.finding.Finding.Kind;
+import io.hadron.proto.ErrorCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Runs all checks side by side. A check that fails or is late becomes a finding. Thread-safe. */
+public final class Findings {
+    /** The client gives partial answers after three seconds. */
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+    /** The check of certificates opens a connection to each node, and they expire slowly. */
+    private static final Duration CERTIFICATES_STAY_FINE = Duration.ofSeconds(30);
+
+    private static final int MOST_OF_A_KIND = 50;
+
+    private volatile Deadline certificatesFine = Deadline.after(Duration.ZERO);
+
+    /**
+     * Returns the findings, the worst first. Notes name the checks that the caller's rights
+     * exclude.
+     *
+     * @param namespace of the groups and pipelines; empty = all
+     */
+    public Report<List<Finding>> check(Call call, String namespace) {
+        Admin admin = call.admin();
+        NotingCall letters = new NotingCall(call);
+        Deadline deadline = Deadline.after(PATIENCE);
+        Supplier<List<GroupInfo>> groups = deadline.begin(() -> admin.groups(namespace));
+        Map<String, Supplier<List<Finding>>> checks = new LinkedHashMap<>();
+        checks.put("Nodes", deadline.begin(() -> ClusterFindings.of(admin.status())));
+        checks.put("Certificates", deadline.begin(() -> certificates(admin)));
+        checks.put("Transactions", deadline.begin(() -> ClusterFindings.of(admin.transactions())));
+        checks.put("Groups", () -> FlowFindings.ofGroups(groups.get(), Instant.now()));
+        checks.put(
+                "Pipelines",
+                deadline.begin(() -> FlowFindings.ofPipelines(admin.pipelines().list(namespace))));
+        checks.put(
+                "Dead letters",
+                deadline.begin(() ->
+                        FlowFindings.ofLetters(
+                                DeadLetterOperations.list(letters, namespace, groups.get()),
+                                groups.get())));
+
+        List<Finding> found = new ArrayList<>();
+        boolean forbidden = false;
+        for (var check : checks.entrySet()) {
+            try {
+                found.addAll(check.getValue().get());
+            } catch (OperationFailure e) {
+                found.add(Finding.unchecked(Finding.CLUSTER, check.getKey(), e.text()));
+            } catch (HadronException e) {
+                if (e.code() == ErrorCode.FORBIDDEN) {
+                    forbidden = true;
+                } else {
+                    found.add(
+                            Finding.unchecked(
+                                    Finding.CLUSTER, check.getKey(), e.fault().message()));
+                }
+            }
+        }
+        return Report.of(ranked(found), letters.notes())
+                .withNoteIf(
+                        forbidden,
+                        "Nodes, certificates and transactions are not checked: that needs the right cluster: view.");
+    }
+
+    private List<Finding> certificates(Admin admin) {
+        if (!certificatesFine.isOver()) {
+            return List.of();
+        }
+        List<Finding> found = ClusterFindings.of(admin.security());
+        if (found.isEmpty()) {
+            certificatesFine = Deadline.after(CERTIFICATES_STAY_FINE);
+        }
+        return found;
+    }
+
+    static List<Finding> ranked(List<Finding> all) {
+        Set<String> down =
+                all.stream()
+                        .filter(one -> one.kind() == Kind.NODE_DOWN)
+                        .map(Finding::object)
+                        .collect(Collectors.toSet());
+        Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+        List<Finding> shown = new ArrayList<>();
+        for (Finding one : all.stream().sorted(Finding.WORST_FIRST).toList()) {
+            boolean obvious = one.kind() == Kind.CANNOT_CHECK && down.contains(one.object());
+            if (!obvious && counts.merge(one.kind(), 1, Integer::sum) <= MOST_OF_A_KIND) {
+                shown.add(one);
+            }
+        }
+        counts.forEach((kind, count) -> {
+            int rest = count - MOST_OF_A_KIND;
+            if (rest > 0) {
+                shown.add(
+                        kind.at(
+                                        Finding.CLUSTER,
+                                        "This list leaves out "
+                                                + counted(rest, "more finding")
+                                                + " of the kind "
+                                                + kind.word()
+                                                + ".")
+                                .advise("Mend those above, or choose one namespace.", "")
+                                .with("count", rest));
+            }
+        });
+        return shown;
+    }
+}

@@ -1,0 +1,240 @@
+package io.hadron.operations.finding;
+
+import static io.hadron.operations.finding.Finding.counted;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.PipelineInfo;
+import io.hadron.core.model.Names;
+import io.hadron.operations.deadletter.LetterOwner;
+import io.hadron.operations.finding.Finding.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The rules for groups, pipelines and dead letters. A pause is intended, and no finding. */
+final class FlowFindings {
+    private static final Duration BLOCKED = Duration.ofSeconds(10);
+    private static final Pattern FIRST_ATTEMPT =
+            Pattern.compile("holds it since (\\S+), attempt 1$");
+
+    private FlowFindings() {}
+
+    static List<Finding> ofGroups(List<GroupInfo> groups, Instant now) {
+        List<Finding> found = new ArrayList<>();
+        groups.stream()
+                .filter(group -> !LetterOwner.isMemory(group, groups))
+                .forEach(group -> add(found, group, now.minus(BLOCKED)));
+        return found;
+    }
+
+    private static void add(List<Finding> found, GroupInfo group, Instant longAgo) {
+        String name = group.namespace() + "/" + group.name();
+        String object = "Group/" + name;
+        String describe = "hadron group describe " + name;
+        if (!group.isComplete()) {
+            GroupInfo.Unanswered first = group.unanswered().getFirst();
+            found.add(
+                    Finding.unchecked(
+                            object,
+                            "Partition " + first.partition() + " of the group " + name,
+                            first.message()));
+        }
+        group.partitions().stream()
+                .map(GroupInfo.Partition::deadLetterProblem)
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .ifPresent(problem ->
+                        found.add(
+                                Kind.CANNOT_WRITE
+                                        .at(
+                                                object,
+                                                "The group "
+                                                        + name
+                                                        + " cannot write its dead letters: "
+                                                        + problem)
+                                        .advise(
+                                                "Check the stream "
+                                                        + group.deadLetter()
+                                                        + "; the letters wait for it.",
+                                                describe)));
+        if (group.paused()) {
+            return;
+        }
+        if (group.lag() > 0
+                && group.partitions().stream().allMatch(part -> part.members().isEmpty())) {
+            found.add(
+                    Kind.LAG_WITHOUT_MEMBERS
+                            .at(
+                                    object,
+                                    "The group "
+                                            + name
+                                            + " is "
+                                            + counted(group.lag(), "message")
+                                            + " behind, and has no members.")
+                            .advise("Start a consumer, or pause or delete the group.", describe)
+                            .with("count", group.lag()));
+        }
+        for (GroupInfo.Partition part : group.partitions()) {
+            part.heldBack().keys().stream()
+                    .filter(key -> isStuck(key, longAgo))
+                    .findFirst()
+                    .ifPresent(key -> found.add(blocked(group, part.index(), key)));
+        }
+    }
+
+    /** In a backlog all keys wait long, although their first messages keep changing. */
+    private static boolean isStuck(GroupInfo.BlockedKey key, Instant longAgo) {
+        Matcher running = FIRST_ATTEMPT.matcher(key.state());
+        return key.since().isBefore(longAgo)
+                && !key.state().startsWith("is due")
+                && (!running.find() || Instant.parse(running.group(1)).isBefore(longAgo));
+    }
+
+    private static Finding blocked(GroupInfo group, int partition, GroupInfo.BlockedKey key) {
+        String name = group.namespace() + "/" + group.name();
+        return Kind.BLOCKED_KEY
+                .at(
+                        "Group/" + name,
+                        "In the group "
+                                + name
+                                + ", message "
+                                + partition
+                                + "/"
+                                + key.offset()
+                                + " holds up "
+                                + counted(key.behind(), "message")
+                                + (key.key().isEmpty()
+                                        ? " of its key."
+                                        : " of the key " + Names.quoted(key.key()) + "."))
+                .advise(
+                        "Make the consumer finish or reject that message.",
+                        "hadron group describe " + name)
+                .with("count", key.behind())
+                .with("key", key.key())
+                .with("stream", group.namespace() + "/" + group.stream())
+                .with("partition", partition)
+                .with("offset", key.offset());
+    }
+
+    static List<Finding> ofPipelines(List<PipelineInfo> pipelines) {
+        List<Finding> found = new ArrayList<>();
+        for (PipelineInfo pipeline : pipelines) {
+            String name = pipeline.name();
+            pipeline.unanswered().entrySet().stream()
+                    .findFirst()
+                    .ifPresent(first ->
+                            found.add(
+                                    Finding.unchecked(
+                                            "Pipeline/" + name,
+                                            "Partition "
+                                                    + first.getKey()
+                                                    + " of the pipeline "
+                                                    + name,
+                                            first.getValue())));
+            if (!pipeline.problems().isEmpty()) {
+                found.add(
+                        Kind.CANNOT_WRITE
+                                .at(
+                                        "Pipeline/" + name,
+                                        "The pipeline "
+                                                + name
+                                                + " is held up: "
+                                                + pipeline.problems().getFirst())
+                                .advise(
+                                        "Remove that cause; the pipeline then goes on.",
+                                        "hadron describe Pipeline/" + name));
+            }
+            pipeline.stages().forEach(stage -> add(found, pipeline, stage));
+        }
+        return found;
+    }
+
+    private static void add(List<Finding> found, PipelineInfo pipeline, PipelineInfo.Stage stage) {
+        String object = "Pipeline/" + pipeline.name();
+        String subject = "The stage " + stage.name() + " of " + pipeline.name() + " has ";
+        if (stage.parked() > 0) {
+            found.add(
+                    Kind.PARKED_STAGE
+                            .at(object, subject + counted(stage.parked(), "parked instance") + ".")
+                            .advise(
+                                    "Read the reasons, remove their cause, then retry or cancel.",
+                                    "hadron pipeline instances "
+                                            + pipeline.name()
+                                            + " --parked --stage "
+                                            + stage.name())
+                            .with("count", stage.parked())
+                            .with("stage", stage.name()));
+        }
+        if (stage.waiting() > 0 && stage.workers().isEmpty() && !pipeline.paused()) {
+            found.add(
+                    Kind.NO_WORKER
+                            .at(
+                                    object,
+                                    subject
+                                            + counted(stage.waiting(), "waiting task")
+                                            + ", and no worker.")
+                            .advise(
+                                    "Start a worker for it, or pause the pipeline.",
+                                    "hadron describe " + object)
+                            .with("count", stage.waiting())
+                            .with("stage", stage.name()));
+        }
+    }
+
+    /**
+     * Takes the rows of {@code dlq list}. Offsets do not tell the owners on a shared stream apart.
+     */
+    static List<Finding> ofLetters(List<ObjectNode> rows, List<GroupInfo> groups) {
+        Map<String, Long> owners =
+                rows.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        row -> row.path("stream").asText(), Collectors.counting()));
+        Set<String> withoutLetters =
+                groups.stream()
+                        .filter(group ->
+                                group.isComplete()
+                                        && group.partitions().stream()
+                                                .allMatch(
+                                                        part -> part.totals().deadLettered() == 0))
+                        .map(group -> "Group/" + group.namespace() + "/" + group.name())
+                        .collect(Collectors.toSet());
+        List<Finding> found = new ArrayList<>();
+        for (ObjectNode row : rows) {
+            boolean pipeline = row.has("pipeline");
+            String kind = pipeline ? "pipeline" : "group";
+            String name = row.path("namespace").asText() + "/" + row.path(kind).asText();
+            String object = (pipeline ? "Pipeline/" : "Group/") + name;
+            String stream = row.path("stream").asText();
+            boolean shared = owners.getOrDefault(stream, 0L) > 1;
+            long count = row.path("toRedrive").asLong();
+            if (count > 0 && !(shared && withoutLetters.contains(object))) {
+                found.add(
+                        Kind.DEAD_LETTERS
+                                .at(
+                                        object,
+                                        "The "
+                                                + kind
+                                                + " "
+                                                + name
+                                                + " has "
+                                                + (shared ? "up to " : "")
+                                                + counted(count, "new dead letter")
+                                                + ".")
+                                .advise(
+                                        "Read the reasons, remove their cause, then redrive or purge.",
+                                        "hadron dlq show " + (pipeline ? object : name))
+                                .with("count", count)
+                                .with("stream", stream));
+            }
+        }
+        return found;
+    }
+}
