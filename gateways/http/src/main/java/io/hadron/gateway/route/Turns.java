@@ -1,0 +1,63 @@
+package io.hadron.gateway.route;
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the listings that are built at one time. Their size is known only afterwards, so the
+ * memory budget cannot refuse them in time. A listing counts as large, unless its last answer to
+ * the same caller was small.
+ */
+final class Turns {
+    static final int LARGE = 2;
+    static final int SMALL_BYTES = 32 << 10;
+    private static final int SMALL = 32;
+    private static final int REMEMBERED = 1_024;
+    private static final int LONGEST_KEY = 256;
+
+    private final Duration patience;
+    private final Semaphore large = new Semaphore(LARGE, true);
+    private final Semaphore small = new Semaphore(SMALL, true);
+    private final LinkedHashSet<String> knownSmall = new LinkedHashSet<>();
+
+    interface Turn extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    Turns(Duration patience) {
+        this.patience = patience;
+    }
+
+    Turn take(boolean isSmall) throws InterruptedException {
+        Semaphore lane = isSmall ? small : large;
+        if (!lane.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw ApiFailure.overloaded(
+                    "the node is busy with other listings",
+                    "Try again in a second, or use another node.");
+        }
+        return lane::release;
+    }
+
+    /** Returns null if no turn is free. */
+    @Nullable Turn tryLarge() {
+        return large.tryAcquire() ? large::release : null;
+    }
+
+    synchronized boolean wasSmall(String key) {
+        return knownSmall.contains(key);
+    }
+
+    synchronized void answered(String key, long bytes) {
+        knownSmall.remove(key);
+        if (bytes <= SMALL_BYTES && key.length() <= LONGEST_KEY) {
+            knownSmall.add(key);
+            if (knownSmall.size() > REMEMBERED) {
+                knownSmall.removeFirst();
+            }
+        }
+    }
+}

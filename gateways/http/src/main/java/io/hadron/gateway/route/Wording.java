@@ -1,0 +1,162 @@
+package io.hadron.gateway.route;
+
+import io.hadron.proto.AccessTokens;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rewrites advice for HTTP: flags become parameters, and commands become routes. Local commands
+ * stay.
+ */
+final class Wording {
+    /**
+     * A value differs from the next word of a sentence by a digit, a capital, a slash or an equals
+     * sign.
+     */
+    private static final String VALUE = "(?!--)[\\w./=#-]{0,200}[0-9A-Z/=](?:[\\w./=#:-]*\\w)?";
+
+    private static final Pattern FLAG =
+            Pattern.compile("(?<![^ (])--([a-z][a-z-]*)(?: (" + VALUE + "))?");
+    private static final Pattern ADVICE =
+            Pattern.compile(
+                    "(?<![^ (])hadron (?<noun>[a-z]+)(?<verb> [a-z][a-z-]*)?(?<names>(?: "
+                            + VALUE
+                            + "){1,3}| \\w[\\w.-]*(?= --|$))?"
+                            + "(?<flags>(?: --[a-z-]+(?: "
+                            + VALUE
+                            + ")?){0,5})|"
+                            + FLAG.pattern());
+    private static final Pattern HYPHEN = Pattern.compile("-([a-z])");
+    private static final String BEARER = "Send the header \"Authorization: Bearer TOKEN\".";
+
+    /** Advice that no rule translates. */
+    private static final List<Map.Entry<Pattern, String>> PHRASES =
+            List.of(
+                    phrase("Set HADRON_TOKEN .*|Pass a token with --token .*", BEARER),
+                    phrase("Send the secret alone, .*", BEARER),
+                    phrase(
+                            "Retry; idempotent producers never duplicate\\.",
+                            "Retry. Records that were stored are then stored again, except on an OutTable stream."),
+                    phrase(
+                            "Retry, or allow more time with --timeout\\.",
+                            "Retry; if this lasts, see GET /api/v1/findings."),
+                    phrase(
+                            "(None needed:|Retry;) clients .*|Retry with the same request id\\.",
+                            "Retry."),
+                    phrase("; clients do so automatically|, with --url| --yes", ""),
+                    phrase(
+                            "in the time zone of this machine \\(Z\\)",
+                            "since times without a zone are UTC"),
+                    phrase("Event\\.id, pub --id or --id-field", "the parameter id"),
+                    phrase(
+                            "hadron apply -f FILE, or hadron sub STREAM --create",
+                            "PUT /api/v1/streams/NAMESPACE/NAME"),
+                    phrase(
+                            "hadron apply -f FILE, or hadron sub .* --create",
+                            "POST /api/v1/apply with a document of kind Group"),
+                    phrase(
+                            "hadron get (\\S+) -o yaml > FILE, .*",
+                            "GET /api/v1/objects/$1?o=yaml, edit the document, then POST it to /api/v1/apply"),
+                    phrase("hadron get ([A-Z]\\w+|roles)$", "GET /api/v1/objects?kind=$1"),
+                    phrase("hadron cluster secure --undo", "POST /api/v1/cluster/secure?undo=true"),
+                    phrase("hadron login( --user NAME)?", "POST /api/v1/session"));
+
+    private final List<Route> routes;
+
+    Wording(List<Route> routes) {
+        this.routes = routes;
+    }
+
+    private static Map.Entry<Pattern, String> phrase(String pattern, String replacement) {
+        return Map.entry(Pattern.compile(pattern), replacement);
+    }
+
+    /** A message may quote a user's text, so only flags that the route has are rewritten. */
+    String message(String text, @Nullable Route route) {
+        return FLAG.matcher(AccessTokens.hide(text))
+                .replaceAll(flag -> Matcher.quoteReplacement(parameter(flag, route)));
+    }
+
+    String advice(String text, @Nullable Route route) {
+        String result = AccessTokens.hide(text);
+        for (Map.Entry<Pattern, String> phrase : PHRASES) {
+            result = phrase.getKey().matcher(result).replaceAll(phrase.getValue());
+        }
+        return ADVICE.matcher(result)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(
+                                found.group("noun") == null
+                                        ? message(found.group(), route)
+                                        : command(found)));
+    }
+
+    private static String parameter(MatchResult flag, @Nullable Route route) {
+        String name =
+                HYPHEN.matcher(flag.group(1))
+                        .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
+        Param<?> param = route == null ? null : route.param(name).orElse(null);
+        if (param == null) {
+            return flag.group();
+        }
+        if (param.isFlag()) {
+            return name + "=true";
+        }
+        return flag.group(2) == null ? name : name + "=" + flag.group(2);
+    }
+
+    private String command(MatchResult found) {
+        String verb = Objects.requireNonNullElse(found.group("verb"), "");
+        String names = Objects.requireNonNullElse(found.group("names"), "");
+        List<String> values =
+                names.isEmpty() ? List.of() : List.of(names.strip().split("[ /]", -1));
+        Route route = routeOf(found.group("noun") + verb, values.size());
+        if (route == null) {
+            // The second word may belong to the sentence.
+            route = routeOf(found.group("noun"), 0);
+            return route == null
+                    ? found.group()
+                    : address(route, List.of(), "")
+                            + verb
+                            + names
+                            + message(found.group("flags"), route);
+        }
+        boolean isPlaceholder = names.matches("[ A-Z]*");
+        boolean fits = route.variables().size() == values.size();
+        return address(route, values, found.group("flags")) + (fits || isPlaceholder ? "" : names);
+    }
+
+    private @Nullable Route routeOf(String command, int variables) {
+        return routes.stream()
+                .filter(route -> route.commands().contains(command))
+                .min(Comparator.comparing(route -> route.variables().size() != variables))
+                .orElse(null);
+    }
+
+    private static String address(Route route, List<String> values, String flags) {
+        String path = route.path();
+        List<String> variables = route.variables();
+        for (int i = 0; i < variables.size(); i++) {
+            path =
+                    path.replace(
+                            "{" + variables.get(i) + "}",
+                            values.size() == variables.size()
+                                    ? values.get(i)
+                                    : variables.get(i).toUpperCase(Locale.ROOT));
+        }
+        String query =
+                FLAG.matcher(flags)
+                        .results()
+                        .map(flag -> parameter(flag, route))
+                        .filter(parameter -> !parameter.startsWith("--"))
+                        .collect(Collectors.joining("&"));
+        return route.method() + " " + Route.PREFIX + path + (query.isEmpty() ? "" : "?" + query);
+    }
+}
