@@ -1,0 +1,62 @@
+package io.hadron.gateway;
+
+import io.hadron.gateway.caller.Callers;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Route;
+import io.hadron.gateway.route.Router;
+import io.hadron.server.gateway.GatewayHost;
+import io.hadron.server.gateway.HttpExchange;
+import io.hadron.server.gateway.HttpGateway;
+import io.hadron.server.gateway.MemoryBudget;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gateway of one node. */
+public final class Gateway implements HttpGateway {
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+
+    private final List<AutoCloseable> parts = new ArrayList<>();
+    private final Router router;
+
+    /** The entry for the node's service loader. */
+    public static final class Starter implements HttpGateway.Factory {
+        @Override
+        public HttpGateway start(GatewayHost host) {
+            return new Gateway(host);
+        }
+    }
+
+    private Gateway(GatewayHost host) {
+        MemoryBudget budget = host.memory();
+        Callers callers = closing(new Callers(host));
+        List<Route> routes = new ArrayList<>();
+
+        Router.Pages pages = _ -> Answer.bytes("text/plain", new byte[0]).status(404);
+        router = new Router(routes, pages, host.config(), budget, callers::authenticate);
+    }
+
+    private <T extends AutoCloseable> T closing(T part) {
+        parts.add(part);
+        return part;
+    }
+
+    @Override
+    public void serve(HttpExchange exchange) throws IOException {
+        router.serve(exchange);
+    }
+
+    /** Closes the parts in reverse order, so the clients go last. */
+    @Override
+    public void close() {
+        for (AutoCloseable part : parts.reversed()) {
+            try {
+                part.close();
+            } catch (Exception e) {
+                LOG.warn("A part of the HTTP gateway did not close", e);
+            }
+        }
+    }
+}
