@@ -1,6 +1,5 @@
 package io.hadron.server.config;
 
-import io.hadron.core.model.SecurityMode;
 import java.net.URI;
 import java.net.URISyntaxException;
 
@@ -13,7 +12,8 @@ public record AdminConfig(
                         value = "auto",
                         doc =
                                 "Serves the HTTP API and the console. With auto, they are on if admin.host is a"
-                                        + " loopback address, or if security.mode is required.")
+                                        + " loopback address, or if security.mode is required and this port"
+                                        + " demands client certificates whenever the broker port does.")
                 Api api,
         @Setting(
                         value = "",
@@ -67,18 +67,6 @@ public record AdminConfig(
     /** The TLS settings in effect. */
     public TlsConfig tlsOr(ListenConfig listen) {
         return tls.isSet() ? tls : listen.tls();
-    }
-
-    /**
-     * With auto, a port that was opened for monitoring shows no data to callers without a token.
-     */
-    public boolean servesApi(SecurityConfig security) {
-        return enabled
-                && switch (api) {
-                    case ON -> true;
-                    case OFF -> false;
-                    case AUTO -> HostPort.isLocal(host) || security.mode() == SecurityMode.REQUIRED;
-                };
     }
 
     /** Hides the secret. */

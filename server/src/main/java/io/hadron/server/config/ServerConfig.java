@@ -93,4 +93,18 @@ public record ServerConfig(
     public static ServerConfig defaults() {
         return ConfigLoader.parse("defaults", "");
     }
+
+    /** With auto, a port that was opened for monitoring is never an easier way to the data. */
+    public boolean servesApi() {
+        boolean guarded =
+                security.mode() == SecurityMode.REQUIRED
+                        && (listen.tls().clients() != TlsConfig.Clients.REQUIRED
+                                || admin.tlsOr(listen).clients() == TlsConfig.Clients.REQUIRED);
+        return admin.enabled()
+                && switch (admin.api()) {
+                    case ON -> true;
+                    case OFF -> false;
+                    case AUTO -> HostPort.isLocal(admin.host()) || guarded;
+                };
+    }
 }

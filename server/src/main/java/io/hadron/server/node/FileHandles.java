@@ -90,7 +90,7 @@ record FileHandles(long limit) {
      */
     int httpConnections(ServerConfig config) {
         long left = limit - own(tables());
-        long share = config.admin().servesApi(config.security()) ? left / 8 : 0;
+        long share = config.servesApi() ? left / 8 : 0;
         long spare = Math.max(left - config.limits().maxConnections(), share);
         return (int) Math.min(config.admin().maxConnections(), LEAST_HTTP + spare / FILES_PER_HTTP);
     }
@@ -99,7 +99,7 @@ record FileHandles(long limit) {
     ConnectionLimit connections(ServerConfig config) {
         LimitsConfig limits = config.limits();
         int http = httpConnections(config);
-        if (http < config.admin().maxConnections() && config.admin().servesApi(config.security())) {
+        if (http < config.admin().maxConnections() && config.servesApi()) {
             LOG.warn(
                     "the limit of open files ({}) lowers admin.maxConnections to {}; {}",
                     limit,

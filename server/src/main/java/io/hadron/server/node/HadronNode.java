@@ -70,7 +70,7 @@ public final class HadronNode implements AutoCloseable {
         this.ports = new NodePorts(config);
         this.founding = new Founding(config, ports, version, callOff);
         this.starting = new ControllerStart(config, ports);
-        this.gateway = new LazyGateway(config.admin().servesApi(config.security()));
+        this.gateway = new LazyGateway(config.servesApi());
         this.httpLimits = PortLimits.of(files.httpConnections(config));
     }
 
