@@ -1,5 +1,6 @@
 package io.hadron.server;
 
+import io.hadron.server.config.AdminConfig;
 import io.hadron.server.config.ConfigException;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.HomePath;
@@ -268,6 +269,12 @@ public final class ServerMain {
                         "See the log above, or name another directory with --data.");
             }
         }
+        String scheme = config.admin().tlsOr(config.listen()).isSet() ? "https" : "http";
+        if (config.servesApi()) {
+            LOG.info(
+                    "the console is at {}/console/",
+                    browserAddress(config, scheme, node.adminPort()));
+        }
         long millis = (System.nanoTime() - begun) / 1_000_000;
         // One write, so that a script never reads half of the line.
         System.out.print(
@@ -275,7 +282,7 @@ public final class ServerMain {
                         Locale.ROOT,
                         "ready %s %s://%s:%d data=%s pid=%d in %d ms%n",
                         url,
-                        config.admin().tlsOr(config.listen()).isSet() ? "https" : "http",
+                        scheme,
                         HostPort.inAddress(config.admin().host()),
                         node.adminPort(),
                         config.node().data(),
@@ -283,6 +290,18 @@ public final class ServerMain {
                         millis));
         new CountDownLatch(1).await();
         return 0;
+    }
+
+    private static String browserAddress(ServerConfig config, String scheme, int port) {
+        AdminConfig admin = config.admin();
+        if (!admin.url().isEmpty()) {
+            return admin.url();
+        }
+        String host =
+                new HostPort(admin.host(), port).isAnywhere()
+                        ? config.listen().hostForClients()
+                        : admin.host();
+        return scheme + "://" + HostPort.inAddress(host) + ":" + port;
     }
 
     private static String version() {
