@@ -10,13 +10,11 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Reminder;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Json;
-import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.cluster.ClusterOperations;
 import io.hadron.operations.cluster.Partition;
 import io.hadron.operations.cluster.Recoveries;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -73,17 +71,7 @@ final class RecoverCommand extends CliCommand {
 
     @Override
     protected int run(Session session) throws InterruptedException {
-        if (allLost != partitions.isEmpty()) {
-            throw OperationFailure.usage(
-                    allLost
-                            ? "--all-lost and named partitions exclude each other"
-                            : "no partition is named",
-                    "name partitions, such as shop/orders/0, or use --all-lost");
-        }
-        Set<Partition> named = new LinkedHashSet<>();
-        for (String partition : partitions) {
-            named.add(parse(session, partition));
-        }
+        Set<Partition> named = Partition.parse(partitions, allLost, session::stream);
         if (named.size() == 1) {
             return one(session, named.iterator().next());
         }
@@ -149,16 +137,5 @@ final class RecoverCommand extends CliCommand {
                 + "\n"
                 + String.join("\n", Json.texts(result.path("lost")))
                 + "\n";
-    }
-
-    private static Partition parse(Session session, String text) {
-        int slash = text.lastIndexOf('/');
-        if (slash < 1 || !text.substring(slash + 1).matches("[0-9]{1,6}")) {
-            throw OperationFailure.usage(
-                    "\"" + text + "\" is not STREAM/PARTITION", "for instance shop/orders/0");
-        }
-        return new Partition(
-                session.stream(text.substring(0, slash)),
-                Integer.parseInt(text.substring(slash + 1)));
     }
 }
