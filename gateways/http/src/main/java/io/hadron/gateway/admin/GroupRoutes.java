@@ -1,0 +1,141 @@
+package io.hadron.gateway.admin;
+
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Names;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.Call;
+import io.hadron.operations.Report;
+import io.hadron.operations.data.Starts;
+import io.hadron.operations.group.GroupOperations;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The routes of {@code hadron group} and {@code hadron explain}. */
+final class GroupRoutes {
+    private static final String GROUP = "/groups/{namespace}/{name}";
+    private static final Pattern PLACE = Pattern.compile("([0-9]{1,5})/([0-9]{1,18})");
+
+    private static final Param<Integer> LIMIT =
+            Param.integer("limit", 1, 20_000, "At most this many.").orElse("10000");
+    private static final Param<Integer> PARTITION =
+            Param.integer("partition", 0, Integer.MAX_VALUE, "The partition of the message.")
+                    .required();
+    private static final Param<Long> OFFSET =
+            Param.number("offset", 0, Long.MAX_VALUE, "The offset of the message.").required();
+    private static final Param<String> TO =
+            Param.text("to", "first, latest, an offset or a time; 15m is fifteen minutes ago.")
+                    .required();
+    private static final Param<Integer> ONLY =
+            Param.integer("partition", 0, Integer.MAX_VALUE, "Only in this partition.");
+    private static final Param<Boolean> DROP_DELAYED =
+            Param.flag("dropDelayed", "Also skip the delayed messages before the position.");
+    private static final Param<MatchResult> MESSAGE =
+            Param.of("message", "PARTITION/OFFSET, such as 0/42.", GroupRoutes::place).required();
+
+    private GroupRoutes() {}
+
+    static List<Route> routes() {
+        return List.of(
+                Route.get("/groups", "List consumer groups.")
+                        .command("group list")
+                        .params(Param.NAMESPACE)
+                        .listing()
+                        .handle(GroupRoutes::list),
+                Route.get(GROUP, "Show a group, partition by partition.")
+                        .command("group describe")
+                        .listing()
+                        .handle(ofGroup(GroupOperations::describe)),
+                Route.get(GROUP + "/delayed", "List the delayed messages of a group.")
+                        .command("group delayed")
+                        .params(LIMIT)
+                        .listing()
+                        .handle(GroupRoutes::delayed),
+                Route.get(GROUP + "/explain", "Explain the state of a message in a group.")
+                        .command("explain")
+                        .params(PARTITION, OFFSET)
+                        .handle(GroupRoutes::explain),
+                Route.post(GROUP + "/pause", "Stop deliveries to a group.")
+                        .command("group pause")
+                        .handle(ofGroup(GroupOperations::pause)),
+                Route.post(GROUP + "/resume", "Resume deliveries after a pause.")
+                        .command("group resume")
+                        .handle(ofGroup(GroupOperations::resume)),
+                Route.post(GROUP + "/seek", "Move a group to another position.")
+                        .command("group seek")
+                        .params(TO, ONLY, DROP_DELAYED)
+                        .handle(GroupRoutes::seek),
+                Route.post(GROUP + "/cancel", "Finish a delayed message without delivering it.")
+                        .command("group delayed")
+                        .params(MESSAGE)
+                        .handle(GroupRoutes::cancel),
+                Route.delete(GROUP, "Delete a group and its position.")
+                        .command("group delete")
+                        .params(ObjectRoutes.TAKE_OVER)
+                        .handle(GroupRoutes::delete));
+    }
+
+    private static Route.Handler ofGroup(BiFunction<Call, String, Report<?>> operation) {
+        return request -> Answer.report(operation.apply(request, request.group()));
+    }
+
+    private static Answer list(Request request) {
+        return Answer.report(GroupOperations.list(request, request.get(Param.NAMESPACE)));
+    }
+
+    private static Answer delayed(Request request) {
+        return Answer.report(GroupOperations.delayed(request, request.group(), request.get(LIMIT)));
+    }
+
+    private static Answer explain(Request request) {
+        GroupInfo group = request.admin().group(request.group());
+        String stream = group.namespace() + "/" + group.stream();
+        return Answer.json(
+                GroupOperations.explain(
+                        request,
+                        request.group(),
+                        stream,
+                        request.get(PARTITION),
+                        request.get(OFFSET)));
+    }
+
+    private static Answer seek(Request request) {
+        String group = request.group();
+        StartAt start = Starts.parse(request, TO.name(), request.get(TO));
+        return Answer.report(
+                GroupOperations.seek(
+                        request, group, start, request.find(ONLY), request.get(DROP_DELAYED)));
+    }
+
+    private static Answer cancel(Request request) {
+        MatchResult place = request.get(MESSAGE);
+        return Answer.json(
+                GroupOperations.cancelDelayed(
+                        request,
+                        request.group(),
+                        Integer.parseInt(place.group(1)),
+                        Long.parseLong(place.group(2))));
+    }
+
+    private static Answer delete(Request request) {
+        ObjectRef ref = request.names().ref("Group", request.group());
+        return Answer.json(
+                GroupOperations.delete(
+                        request, ref, request.get(ObjectRoutes.TAKE_OVER), () -> {}));
+    }
+
+    private static MatchResult place(String text) {
+        Matcher place = PLACE.matcher(text);
+        if (!place.matches()) {
+            throw new IllegalArgumentException(Names.quoted(text) + " is not a message");
+        }
+        return place;
+    }
+}

@@ -1,0 +1,153 @@
+package io.hadron.gateway.admin;
+
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Dedupe;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.Json;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.schema.ChangeOperations;
+import io.hadron.operations.schema.NewStream;
+import io.hadron.operations.schema.ObjectJson;
+import io.hadron.operations.schema.ObjectOperations;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists, describes and deletes objects, and creates streams. */
+final class ObjectRoutes {
+    static final String YAML = "application/yaml";
+    static final Param<Boolean> TAKE_OVER =
+            Param.flag("takeOver", "Also objects that another branch manages.");
+    static final Param<Boolean> DRY_RUN = Param.flag("dryRun", "Only show the changes.");
+
+    private static final Param<String> OUTPUT =
+            Param.choice("o", "With yaml, the answer is documents for apply.", "json", "yaml")
+                    .orElse("json");
+    private static final Param<String> KIND =
+            Param.text("kind", "Only this kind. Roles and issuers are listed only by kind.")
+                    .orElse("");
+    private static final Param<String> OBJECT =
+            Param.text("object", "An object, such as Stream/shop/orders.").required().repeated();
+    private static final Param<Boolean> ALLOW_DATA_LOSS =
+            Param.flag("allowDataLoss", "Also objects that hold data.");
+    private static final Param<Boolean> IGNORE_NOT_FOUND =
+            Param.flag("ignoreNotFound", "Ignore objects that do not exist.");
+    private static final Param<Integer> PARTITIONS =
+            Param.integer("partitions", 1, Integer.MAX_VALUE, "Default: 1.");
+    private static final Param<Integer> REPLICAS =
+            Param.integer(
+                    "replicas", 1, Integer.MAX_VALUE, "Default: one on each node, at most 3.");
+    private static final Param<Duration> RETENTION =
+            Param.duration("retention", "How long to keep records, such as 7d. Default: forever.");
+    private static final Param<String> OUT_TABLE =
+            Param.choice("outTable", "Store each id of this kind once.", "integer", "text");
+
+    private ObjectRoutes() {}
+
+    static List<Route> routes() {
+        return List.of(
+                reading("/objects", "List objects.")
+                        .command("get")
+                        .params(KIND, Param.NAMESPACE)
+                        .handle(request -> list(request, request.get(KIND))),
+                reading("/objects/{kind}/{namespace}/{name}", "Show an object and its state.")
+                        .command("describe")
+                        .handle(request -> describe(request, request.path("namespace") + "/")),
+                reading("/objects/{kind}/{name}", "Show a namespace, a role or an issuer.")
+                        .command("describe")
+                        .handle(request -> describe(request, "")),
+                reading("/streams", "List streams.")
+                        .command("stream list")
+                        .params(Param.NAMESPACE)
+                        .handle(request -> list(request, "Stream")),
+                Route.put("/streams/{namespace}/{name}", "Create a stream; never change one.")
+                        .command("stream create")
+                        .params(PARTITIONS, REPLICAS, RETENTION, OUT_TABLE, DRY_RUN, OUTPUT)
+                        .alsoAnswers(YAML)
+                        .handle(ObjectRoutes::createStream),
+                Route.post("/delete", "Delete objects, all or none.")
+                        .command("delete")
+                        .params(OBJECT, ALLOW_DATA_LOSS, TAKE_OVER, IGNORE_NOT_FOUND)
+                        .handle(ObjectRoutes::delete));
+    }
+
+    private static Route.Builder reading(String path, String summary) {
+        return Route.get(path, summary).params(OUTPUT).alsoAnswers(YAML).listing();
+    }
+
+    private static Answer list(Request request, String kind) {
+        List<ObjectInfo> objects =
+                ObjectOperations.list(
+                        request,
+                        kind.isEmpty() ? "" : ObjectNames.kind(kind),
+                        request.get(Param.NAMESPACE));
+        if (wantsYaml(request)) {
+            return yaml(ObjectOperations.documents(objects));
+        }
+        // As text, a row takes a fraction of the memory of its tree.
+        return Answer.json(
+                objects.stream().map(ObjectJson::of).map(Json::compact).map(Json::raw).toList());
+    }
+
+    private static Answer describe(Request request, String namespace) {
+        ObjectRef ref =
+                request.names()
+                        .parse(request.path("kind") + "/" + namespace + request.path("name"));
+        return wantsYaml(request)
+                ? yaml(ObjectOperations.documents(ObjectOperations.get(request, List.of(ref))))
+                : Answer.json(ObjectOperations.describe(request, ref));
+    }
+
+    private static Answer createStream(Request request) {
+        Dedupe.IdKind ids =
+                Optional.ofNullable(request.find(OUT_TABLE))
+                        .flatMap(Dedupe.IdKind::of)
+                        .orElse(null);
+        Duration retention = request.find(RETENTION);
+        if (retention != null && retention.isZero()) {
+            throw OperationFailure.usage(
+                    "retention must be longer than 0", "Leave it out to keep records forever.");
+        }
+        NewStream stream =
+                new NewStream(
+                        request.names().ref("Stream", request.stream()),
+                        request.find(PARTITIONS),
+                        request.find(REPLICAS),
+                        retention,
+                        ids);
+        if (!wantsYaml(request)) {
+            return Answer.json(
+                    ChangeOperations.createStream(request, stream, request.get(DRY_RUN)).json());
+        }
+        if (!request.get(DRY_RUN)) {
+            throw OperationFailure.usage("o=yaml only shows the document", "Add dryRun=true.");
+        }
+        return yaml(stream.document());
+    }
+
+    private static Answer delete(Request request) {
+        List<ObjectRef> refs =
+                request.all(OBJECT).stream().map(request.names()::parse).distinct().toList();
+        return Answer.report(
+                ChangeOperations.delete(
+                        request,
+                        refs,
+                        request.get(ALLOW_DATA_LOSS),
+                        request.get(TAKE_OVER),
+                        request.get(IGNORE_NOT_FOUND)));
+    }
+
+    private static boolean wantsYaml(Request request) {
+        return request.get(OUTPUT).equals("yaml");
+    }
+
+    private static Answer yaml(String documents) {
+        return Answer.bytes(YAML + "; charset=utf-8", documents.getBytes(StandardCharsets.UTF_8));
+    }
+}

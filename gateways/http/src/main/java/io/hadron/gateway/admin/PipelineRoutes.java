@@ -1,0 +1,143 @@
+package io.hadron.gateway.admin;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.InstanceFilter;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.Call;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.pipeline.InstanceChoice;
+import io.hadron.operations.pipeline.PipelineOperations;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** The routes of {@code hadron pipeline}, except those of workers. */
+final class PipelineRoutes {
+    private static final String PIPELINE = "/pipelines/{namespace}/{name}";
+
+    /** An instance with a usual timeline, and its row. */
+    private static final long INSTANCE_BYTES = 2_500;
+
+    private static final Param<Boolean> PARKED =
+            Param.flag("parked", "The instances with a parked stage.");
+    private static final Param<Boolean> OPEN =
+            Param.flag("open", "Only instances that have not ended.");
+    private static final Param<String> STAGE =
+            Param.text("stage", "Only instances at this stage.").orElse("");
+    private static final Param<String> KEY = Param.text("key", "Only instances of this key.");
+    private static final Param<Integer> LIMIT =
+            Param.integer("limit", 1, 10_000, "At most this many.")
+                    .orElse(Integer.toString(InstanceFilter.ALL.limit()));
+    private static final Param<String> INSTANCE =
+            Param.text("instance", "PARTITION/OFFSET of the instance's event, such as 0/42.");
+    private static final Param<String> FROM =
+            Param.text("from", "Only this stage and those after it.").orElse("");
+
+    private PipelineRoutes() {}
+
+    static List<Route> routes() {
+        return List.of(
+                Route.get("/pipelines", "List pipelines, with the figures of each stage.")
+                        .command("pipeline list")
+                        .params(Param.NAMESPACE)
+                        .listing()
+                        .handle(PipelineRoutes::list),
+                Route.get(PIPELINE, "Show a pipeline, with the figures of each stage.")
+                        .command("pipeline list")
+                        .handle(PipelineRoutes::describe),
+                Route.get(PIPELINE + "/instances", "List open instances, and kept ended ones.")
+                        .command("pipeline instances")
+                        .params(PARKED, OPEN, STAGE, KEY, LIMIT)
+                        .listing()
+                        .handle(PipelineRoutes::instances),
+                Route.get(
+                                PIPELINE + "/instances/{partition}/{offset}",
+                                "Show an instance's timeline.")
+                        .command("pipeline show")
+                        .handle(PipelineRoutes::show),
+                Route.post(PIPELINE + "/retry", "Give parked stages all their attempts again.")
+                        .command("pipeline retry")
+                        .params(INSTANCE.repeated(), PARKED, STAGE)
+                        .handle(PipelineRoutes::retry),
+                Route.post(PIPELINE + "/cancel", "End open instances. Their outputs stay.")
+                        .command("pipeline cancel")
+                        .params(INSTANCE.repeated(), PARKED, STAGE)
+                        .handle(PipelineRoutes::cancel),
+                Route.post(PIPELINE + "/rerun", "Run an ended instance again.")
+                        .command("pipeline rerun")
+                        .params(INSTANCE.required(), FROM)
+                        .handle(PipelineRoutes::rerun),
+                Route.post(PIPELINE + "/pause", "Start no instances and hand out no tasks.")
+                        .command("pipeline pause")
+                        .handle(ofPipeline(PipelineOperations::pause)),
+                Route.post(PIPELINE + "/resume", "End a pause.")
+                        .command("pipeline resume")
+                        .handle(ofPipeline(PipelineOperations::resume)));
+    }
+
+    private static Route.Handler ofPipeline(BiFunction<Call, String, ObjectNode> operation) {
+        return request -> Answer.json(operation.apply(request, request.pipeline()));
+    }
+
+    private static Answer list(Request request) {
+        return Answer.report(PipelineOperations.list(request, request.get(Param.NAMESPACE)));
+    }
+
+    private static Answer describe(Request request) {
+        Report<List<ObjectNode>> one = PipelineOperations.listOne(request, request.pipeline());
+        return Answer.report(
+                new Report<>(one.json().getFirst(), one.notes(), one.shortfall(), one.failure()));
+    }
+
+    private static Answer instances(Request request) {
+        int limit = request.get(LIMIT);
+        // The turn of a listing covers the default limit.
+        request.charge(Math.max(0, limit - InstanceFilter.ALL.limit()) * INSTANCE_BYTES);
+        InstanceFilter filter =
+                new InstanceFilter(
+                        request.get(PARKED),
+                        request.get(OPEN),
+                        request.get(STAGE),
+                        request.find(KEY),
+                        limit);
+        return Answer.report(PipelineOperations.instances(request, request.pipeline(), filter));
+    }
+
+    private static Answer show(Request request) {
+        String id = request.path("partition") + "/" + request.path("offset");
+        return Answer.json(PipelineOperations.instance(request, request.pipeline(), id));
+    }
+
+    private static Answer retry(Request request) {
+        return Answer.report(
+                PipelineOperations.retry(request, request.pipeline(), choice(request)));
+    }
+
+    private static Answer cancel(Request request) {
+        return Answer.report(
+                PipelineOperations.cancel(request, request.pipeline(), choice(request)));
+    }
+
+    private static Answer rerun(Request request) {
+        return Answer.json(
+                PipelineOperations.rerun(
+                        request, request.pipeline(), request.get(INSTANCE), request.get(FROM)));
+    }
+
+    private static InstanceChoice choice(Request request) {
+        List<String> ids = request.all(INSTANCE);
+        boolean parked = request.get(PARKED);
+        String stage = request.get(STAGE);
+        if (parked != ids.isEmpty() || (!parked && !stage.isEmpty())) {
+            throw OperationFailure.usage(
+                    "give either instance, or parked=true with its filters",
+                    "GET /api/v1/pipelines/"
+                            + request.pipeline()
+                            + "/instances?parked=true lists the instances.");
+        }
+        return parked ? new InstanceChoice.Parked(stage) : new InstanceChoice.Named(ids);
+    }
+}
