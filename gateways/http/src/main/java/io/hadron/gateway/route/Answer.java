@@ -16,7 +16,7 @@ public final class Answer {
 
     record Reported(JsonNode json, Report<?> report) implements Content {}
 
-    record Bytes(String type, List<byte[]> parts) implements Content {}
+    record Bytes(String type, List<byte[]> parts, boolean needsRoom) implements Content {}
 
     record Failed(Throwable failure, ObjectNode more) implements Content {}
 
@@ -52,7 +52,12 @@ public final class Answer {
     }
 
     public static Answer bytes(String type, byte[] body) {
-        return new Answer(new Bytes(type, List.of(body)));
+        return new Answer(new Bytes(type, List.of(body), true));
+    }
+
+    /** Answers with bytes that all requests share, and that take nothing from the memory budget. */
+    public static Answer shared(String type, byte[] body) {
+        return new Answer(new Bytes(type, List.of(body), false));
     }
 
     public static Answer redirect(String location) {

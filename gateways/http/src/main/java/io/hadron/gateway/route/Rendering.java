@@ -58,7 +58,7 @@ final class Rendering {
             case Answer.Events events -> new Answer(events);
             case Answer.Bytes bytes -> {
                 // The console's files are shared between requests.
-                if (route != null) {
+                if (route != null && bytes.needsRoom()) {
                     bytes.parts().forEach(part -> charges.answer(part.length));
                 }
                 yield new Answer(bytes).status(answer.status());
@@ -138,6 +138,6 @@ final class Rendering {
         }
         out.write('\n');
         out.flush();
-        return new Answer(new Answer.Bytes("application/json", parts));
+        return new Answer(new Answer.Bytes("application/json", parts, false));
     }
 }

@@ -1,0 +1,178 @@
+package io.hadron.gateway.openapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes routes in OpenAPI 3.0. The schemas of JSON are in {@code schemas.json}, which a test
+ * derives from real requests and answers.
+ */
+public final class OpenApi {
+    private static final String JSON = "application/json";
+    private static final String COMPONENTS = "#/components/";
+
+    private final JsonNode schemas = resource("schemas.json");
+
+    private OpenApi() {}
+
+    /** Returns the route of the document. The table may grow until the first request. */
+    public static Route route(List<Route> table) {
+        return Route.get("/openapi.json", "Get this document.")
+                .anonymous()
+                .handle(
+                        new Route.Handler() {
+                            private byte @Nullable [] bytes;
+
+                            @Override
+                            public synchronized Answer answer(Request request) {
+                                if (bytes == null) {
+                                    bytes =
+                                            Json.compact(new OpenApi().document(table))
+                                                    .getBytes(StandardCharsets.UTF_8);
+                                }
+                                return Answer.shared(JSON, bytes);
+                            }
+                        });
+    }
+
+    private ObjectNode document(List<Route> table) {
+        ObjectNode document = (ObjectNode) resource("frame.json");
+        document.withObject("/components/schemas").set("Error", schema("error"));
+        for (Route route : table) {
+            document.withObjectProperty("paths")
+                    .withObjectProperty(route.path())
+                    .set(route.method().toLowerCase(Locale.ROOT), operation(route));
+        }
+        return document;
+    }
+
+    private ObjectNode operation(Route route) {
+        ObjectNode operation =
+                Json.object().put("operationId", id(route)).put("summary", route.summary());
+        operation.putArray("tags").add(route.segments().getFirst());
+        route.commands().forEach(operation.putArray("x-commands")::add);
+        if (route.is(Route.Trait.ANONYMOUS)) {
+            operation.putArray("security");
+        }
+        ArrayNode parameters = operation.putArray("parameters");
+        for (String variable : route.variables()) {
+            parameters
+                    .addObject()
+                    .put("name", variable)
+                    .put("in", "path")
+                    .put("required", true)
+                    .set("schema", text());
+        }
+        route.params().forEach(param -> parameters.add(parameter(param)));
+        if (!route.bodies().isEmpty()) {
+            operation.set("requestBody", body(route));
+        }
+        ObjectNode responses = operation.putObject("responses");
+        responses.set("200", answer(route));
+        responses.putObject("default").put("$ref", COMPONENTS + "responses/Failure");
+        return operation;
+    }
+
+    /**
+     * Generators name methods after it, so it depends only on method and path: {@code
+     * getGroupsByNamespaceAndName}.
+     */
+    private static String id(Route route) {
+        String words =
+                route.path().replaceAll("\\{\\w+}", "")
+                        + (route.path().endsWith("}")
+                                ? " by " + String.join(" and ", route.variables())
+                                : "");
+        return route.method().toLowerCase(Locale.ROOT)
+                + Pattern.compile("\\W+(\\w)")
+                        .matcher(words)
+                        .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT));
+    }
+
+    private static ObjectNode parameter(Param<?> param) {
+        ObjectNode schema = param.schema().deepCopy();
+        String fallback = param.fallback();
+        if (fallback != null && !fallback.isEmpty() && !param.isRequired()) {
+            boolean isText = schema.path("type").asText().equals("string");
+            schema.set("default", isText ? schema.textNode(fallback) : Json.raw(fallback));
+        }
+        return Json.object()
+                .put("name", param.name())
+                .put("in", "query")
+                .put("description", param.description())
+                .put("required", param.isRequired())
+                .set(
+                        "schema",
+                        param.isRepeated()
+                                ? Json.object().put("type", "array").set("items", schema)
+                                : schema);
+    }
+
+    private ObjectNode body(Route route) {
+        ObjectNode body = Json.object().put("required", true);
+        route.bodies()
+                .forEach((type, description) -> {
+                    ObjectNode schema =
+                            type.equals(JSON)
+                                    ? schema(route + " body")
+                                    : type.endsWith("+json")
+                                            ? Json.object()
+                                            : text().put("format", "binary");
+                    body.withObjectProperty("content")
+                            .putObject(type)
+                            .set("schema", schema.put("description", description));
+                });
+        return body;
+    }
+
+    private ObjectNode answer(Route route) {
+        ObjectNode answer = Json.object().put("description", "Success.");
+        ObjectNode headers = answer.putObject("headers");
+        for (String name : List.of("Hadron-Notes", "Hadron-Shortfall")) {
+            headers.putObject(name).put("$ref", COMPONENTS + "headers/" + name);
+        }
+        route.answerHeaders()
+                .forEach((name, description) ->
+                        headers.putObject(name)
+                                .put("description", description)
+                                .set("schema", text()));
+        ObjectNode content = answer.putObject("content");
+        if (schemas.has(route.toString()) || route.otherAnswers().isEmpty()) {
+            content.putObject(JSON).set("schema", schema(route.toString()));
+        }
+        route.otherAnswers().forEach(type -> content.putObject(type).set("schema", text()));
+        return answer;
+    }
+
+    private ObjectNode schema(String name) {
+        return schemas.get(name) instanceof ObjectNode known ? known.deepCopy() : Json.object();
+    }
+
+    private static ObjectNode text() {
+        return Json.object().put("type", "string");
+    }
+
+    private static JsonNode resource(String name) {
+        try (InputStream in =
+                Objects.requireNonNull(OpenApi.class.getResourceAsStream(name), name)) {
+            return Json.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
