@@ -1,6 +1,8 @@
 package io.hadron.gateway;
 
+import io.hadron.gateway.admin.AdminRoutes;
 import io.hadron.gateway.caller.Callers;
+import io.hadron.gateway.openapi.OpenApi;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Route;
 import io.hadron.gateway.route.Router;
@@ -32,9 +34,10 @@ public final class Gateway implements HttpGateway {
     private Gateway(GatewayHost host) {
         MemoryBudget budget = host.memory();
         Callers callers = closing(new Callers(host));
-        List<Route> routes = new ArrayList<>();
+        List<Route> routes = new ArrayList<>(AdminRoutes.routes());
 
         Router.Pages pages = _ -> Answer.bytes("text/plain", new byte[0]).status(404);
+        routes.add(OpenApi.route(routes));
         router = new Router(routes, pages, host.config(), budget, callers::authenticate);
     }
 
