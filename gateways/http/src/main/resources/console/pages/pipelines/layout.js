@@ -1,0 +1,143 @@
+// Places a graph without rings in columns by depth. An edge that skips columns gets a slot of its
+// own in each of them, so it never passes behind a card.
+
+export const CARD = { width: 180, height: 72 };
+const COLUMN_GAP = 52;
+const CARD_ROOM = 116;
+const LANE_ROOM = 20;
+const MARGIN = 24;
+const SWEEPS = 8;
+
+/** @typedef {{name: string, after: string[]}} Vertex */
+/** @typedef {{column: number, room: number, y: number, left: Slot[], right: Slot[]}} Slot */
+/** @typedef {{from: string, to: string, path: string}} Edge */
+/** @typedef {{width: number, height: number, cards: {name: string, x: number, y: number}[], edges: Edge[]}} Layout */
+
+/** @param {number[]} values */
+const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
+
+/** @param {number} column */
+const leftOf = (column) => MARGIN + column * (CARD.width + COLUMN_GAP);
+
+/**
+ * Gives each vertex a slot, and each edge a route of slots. The edges of one source share their lane.
+ * @param {Vertex[]} vertices
+ */
+function connect(vertices) {
+  /** @type {Slot[][]} */
+  const columns = [];
+  /** @type {Map<string, Slot[]>} the card of each vertex, followed by its lane */
+  const tracks = new Map();
+  /** @type {{from: string, to: string, slots: Slot[]}[]} */
+  const routes = [];
+  const sources = new Map(vertices.map(({ name, after }) => [name, [...new Set(after)]]));
+
+  /** @type {(column: number, room: number, left: Slot[]) => Slot} */
+  const add = (column, room, left) => {
+    const slot = { column, room, y: 0, left, right: [] };
+    for (const neighbour of left) neighbour.right.push(slot);
+    (columns[column] ??= []).push(slot);
+    return slot;
+  };
+
+  /** @type {(name: string, column: number) => Slot[]} */
+  const laneTo = (name, column) => {
+    const track = trackOf(name);
+    const start = track[0].column;
+    while (start + track.length < column) track.push(add(start + track.length, LANE_ROOM, track.slice(-1)));
+    return track.slice(0, column - start);
+  };
+
+  /** @type {(name: string) => Slot[]} */
+  const trackOf = (name) => {
+    const known = tracks.get(name);
+    if (known) return known;
+    const after = sources.get(name) ?? [];
+    const column = Math.max(-1, ...after.map((source) => trackOf(source)[0].column)) + 1;
+    const lanes = after.map((source) => laneTo(source, column));
+    const track = [add(column, CARD_ROOM, lanes.flatMap((lane) => lane.slice(-1)))];
+    routes.push(...after.map((from, index) => ({ from, to: name, slots: [...lanes[index], ...track] })));
+    tracks.set(name, track);
+    return track;
+  };
+
+  return { cards: vertices.map(({ name }) => ({ name, slot: trackOf(name)[0] })), columns, routes };
+}
+
+/**
+ * Sorts a column by the height of each slot's neighbours, and moves the slots as near to that height
+ * as their room allows: slots that would overlap form a block, which moves as one.
+ * @param {Slot[]} column
+ * @param {'left' | 'right'} side
+ */
+function align(column, side) {
+  for (const slot of column) {
+    const neighbours = cardsFirst(slot[side]);
+    if (neighbours.length > 0) slot.y = mean(neighbours.map(({ y }) => y));
+  }
+  column.sort((a, b) => a.y - b.y || a.room - b.room);
+
+  /** @typedef {{slot: Slot, room: number, offset: number}[]} Block */
+  /** @param {Block} block */
+  const shift = (block) => mean(cardsFirst(block).map(({ slot, offset }) => slot.y - offset));
+  /** @type {Block[]} */
+  const blocks = [];
+  let used = 0;
+  for (const slot of column) {
+    const block = [{ slot, room: slot.room, offset: used + slot.room / 2 }];
+    used += slot.room;
+    while (blocks.length > 0 && shift(blocks[blocks.length - 1]) > shift(block)) {
+      block.unshift(...(blocks.pop() ?? []));
+    }
+    blocks.push(block);
+  }
+  for (const block of blocks) {
+    const top = Math.round(shift(block));
+    for (const { slot, offset } of block) slot.y = top + offset;
+  }
+}
+
+/**
+ * Lanes give way to cards, so that a chain of stages stays straight.
+ * @template {{room: number}} T
+ * @param {T[]} slots
+ */
+function cardsFirst(slots) {
+  const cards = slots.filter(({ room }) => room === CARD_ROOM);
+  return cards.length > 0 ? cards : slots;
+}
+
+/** @param {Slot[]} slots */
+function pathThrough(slots) {
+  const curves = slots.slice(1).map(({ column, y }, index) => {
+    const x = leftOf(column);
+    const middle = x - COLUMN_GAP / 2;
+    return `H${x - COLUMN_GAP}C${middle} ${slots[index].y} ${middle} ${y} ${x} ${y}`;
+  });
+  return `M${leftOf(slots[0].column) + CARD.width} ${slots[0].y}${curves.join('')}`;
+}
+
+/**
+ * @param {Vertex[]} vertices
+ * @returns {Layout} with the cards in reading order
+ */
+export function layOut(vertices) {
+  const { cards, columns, routes } = connect(vertices);
+  for (const column of columns) align(column, 'left');
+  for (let sweep = 0; sweep < SWEEPS; sweep++) {
+    for (const column of [...columns].reverse()) align(column, 'right');
+    for (const column of columns) align(column, 'left');
+  }
+
+  const slots = columns.flat();
+  const top = Math.min(...slots.map(({ y, room }) => y - room / 2));
+  for (const slot of slots) slot.y += MARGIN / 2 - top;
+  return {
+    width: leftOf(columns.length) - COLUMN_GAP + MARGIN,
+    height: Math.max(...slots.map(({ y, room }) => y + room / 2)) + MARGIN,
+    cards: cards
+      .map(({ name, slot }) => ({ name, x: leftOf(slot.column), y: slot.y - CARD.height / 2 }))
+      .sort((a, b) => a.x - b.x || a.y - b.y),
+    edges: routes.map(({ from, to, slots: route }) => ({ from, to, path: pathThrough(route) })),
+  };
+}
