@@ -1,0 +1,116 @@
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { classes, html } from '../../kit/html.js';
+import { InputCard, StageCard } from './graph-cards.js';
+import { GraphMap } from './graph-map.js';
+import { CARD, layOut } from './layout.js';
+import { INPUT } from './rates.js';
+
+/** @typedef {import('./model.js').Pipeline} Pipeline */
+/** @typedef {import('./model.js').Spec} Spec */
+
+/** Below this scale the labels are too small, so the graph scrolls. */
+const SMALLEST_SCALE = 0.9;
+
+/** Room around a card for its focus ring, and below it for its caption. */
+const RING = 4;
+const CAPTION = 20;
+
+/**
+ * A stage that only open instances of an earlier revision have stands alone.
+ * @param {Pipeline} pipeline
+ * @param {Spec} spec
+ * @returns {import('./layout.js').Vertex[]}
+ */
+function verticesOf(pipeline, spec) {
+  const declared = spec.stages.map(({ name, after = [], dependencies = [] }) => {
+    const sources = [...after, ...dependencies.map((output) => output.split('.')[0])];
+    return { name, after: sources.length > 0 ? sources : [INPUT] };
+  });
+  const removed = pipeline.stages.filter((stage) => !declared.some(({ name }) => name === stage.name));
+  return [{ name: INPUT, after: [] }, ...declared, ...removed.map(({ name }) => ({ name, after: [] }))];
+}
+
+/**
+ * Scrolls to the selected stage, and at first to a stage in trouble. New figures never scroll.
+ * @param {{current: HTMLElement | null}} viewport
+ * @param {string} selected
+ */
+function useReveal(viewport, selected) {
+  const first = useRef(true);
+  useLayoutEffect(() => {
+    const box = viewport.current;
+    const card = box?.querySelector(first.current && !selected ? '.troubled' : '[aria-pressed="true"]');
+    first.current = false;
+    if (!box || !card) return;
+    const outer = box.getBoundingClientRect();
+    const inner = card.getBoundingClientRect();
+    if (inner.left < outer.left || inner.right > outer.right) {
+      box.scrollLeft += inner.left - outer.left - (outer.width - inner.width) / 2;
+    }
+    if (inner.top < outer.top || inner.bottom > outer.bottom) {
+      box.scrollTop += inner.top - outer.top - (outer.height - inner.height) / 2;
+    }
+  }, [viewport, selected]);
+}
+
+/**
+ * @param {{pipeline: Pipeline, spec: Spec, rates: import('./rates.js').Rates, selected: string,
+ *   onSelect: (stage: string) => void}} props
+ */
+export function Graph({ pipeline, spec, rates, selected, onSelect }) {
+  // Each answer brings new objects, so the text of the shape decides on a new layout.
+  const shape = JSON.stringify(verticesOf(pipeline, spec));
+  const layout = useMemo(() => layOut(JSON.parse(shape)), [shape]);
+  const { width, height, cards, edges } = layout;
+  const [pointed, setPointed] = useState('');
+  const viewport = useRef(/** @type {HTMLElement | null} */ (null));
+  useReveal(viewport, selected);
+
+  /** @param {string} name */
+  function card(name) {
+    const shared = { pipeline, rate: rates.get(name) };
+    if (name === INPUT) return html`<${InputCard} ...${shared} triggers=${spec.triggers} />`;
+    const stage = pipeline.stages.find((each) => each.name === name);
+    if (!stage) return null;
+    return html`
+      <${StageCard} ...${shared} stage=${stage} removed=${!spec.stages.some((each) => each.name === name)}
+        selected=${name === selected} onClick=${() => onSelect(name === selected ? '' : name)} />
+    `;
+  }
+
+  /** @param {import('./layout.js').Edge} edge */
+  function curve({ from, to, path }) {
+    const flowing = !pipeline.paused && Boolean(rates.get(from));
+    const focus = pointed || selected;
+    const emphasis = focus && (focus === from || focus === to ? 'near' : 'far');
+    return html`
+      <g key=${`${from} ${to}`} class=${classes('graph-edge', emphasis)}>
+        <path d=${path} />
+        ${flowing && html`<path class="graph-flow" d=${path} />`}
+      </g>
+    `;
+  }
+
+  return html`
+    <div class="graph live">
+      <div class="graph-viewport" ref=${viewport}>
+        <svg role="group" aria-label="Stages" viewBox=${`0 0 ${width} ${height}`}
+          style=${{ minWidth: `${width * SMALLEST_SCALE}px`, maxWidth: `${width}px` }}>
+          ${edges.map(curve)}
+          ${cards.map(({ name, x, y }) => html`
+            <g key=${name} transform=${`translate(${x} ${y})`}
+              onPointerEnter=${() => setPointed(name)} onPointerLeave=${() => setPointed('')}>
+              <foreignObject x=${-RING} y=${-RING} width=${CARD.width + 2 * RING}
+                height=${CARD.height + 2 * RING + CAPTION}>${card(name)}</foreignObject>
+              ${edges.some(({ to }) => to === name) &&
+              html`<circle class="graph-port" cy=${CARD.height / 2} r="3" />`}
+              ${edges.some(({ from }) => from === name) &&
+              html`<circle class="graph-port" cx=${CARD.width} cy=${CARD.height / 2} r="3" />`}
+            </g>
+          `)}
+        </svg>
+      </div>
+      <${GraphMap} layout=${layout} pipeline=${pipeline} viewport=${viewport} />
+    </div>
+  `;
+}

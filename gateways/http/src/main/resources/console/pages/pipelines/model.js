@@ -1,0 +1,127 @@
+// The API's JSON for pipelines and instances, and the states that the pages derive from it.
+
+import { count } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { href } from '../../kit/router.js';
+import { State } from '../../kit/state.js';
+
+/**
+ * @typedef {{name: string, waiting: number, backingOff: number, inFlight: number, parked: number,
+ *   done: number, failed: number, oldestMs: number, workers: string[]}} Stage
+ * @typedef {{namespace: string, name: string, input: string, revision: number, paused: boolean, lag: number,
+ *   open: number, running: number, parked: number, started: number, done: number, cancelled: number,
+ *   deadLettered: number, lost: number, unmatched: number, stages: Stage[], problems: string[],
+ *   unanswered: {partition: number, reason: string}[]}} Pipeline
+ * @typedef {{name: string, after?: string[], dependencies?: string[], timeout: string,
+ *   outputs?: {name: string, namespace?: string, stream: string}[],
+ *   retry: {maxAttempts: number, backoff: {from: string, to: string}}}} StageSpec
+ * @typedef {{triggers?: string[], ordering: string, deadLetter?: string, stages: StageSpec[]}} Spec
+ *
+ * @typedef {{pipeline: string, id: string, run: number, state: string, at: string, revision: number,
+ *   key: string | null, type: string | null, eventId: string | null, started: string, ended: string | null,
+ *   ageMs: number, reason: string, behind: string | null, delayedUntil: string | null}} InstanceRow
+ * @typedef {{name: string, stream: string, partition: number, offset: number, placed: boolean}} Output
+ * @typedef {{name: string, state: string, attempts: number, at: string | null, worker: string,
+ *   waitsFor: string[], outputs: Output[]}} StageRun
+ * @typedef {{at: string, kind: string, stage: string, attempt: number, tookMs: number, who: string,
+ *   text: string}} Step
+ * @typedef {InstanceRow & {stages: StageRun[], timeline: Step[]}} Instance
+ *
+ * @typedef {{tone: string, icon: string, word: string}} Look
+ */
+
+/** @type {Record<string, Look>} */
+const LOOKS = {
+  ACTIVE: { tone: 'good', icon: 'circle-check', word: 'Active' },
+  BEHIND_KEY: { tone: 'warning', icon: 'hourglass', word: 'Behind its key' },
+  BLOCKED: { tone: 'bad', icon: 'triangle-alert', word: 'Blocked' },
+  CANCELLED: { tone: 'neutral', icon: 'ban', word: 'Cancelled' },
+  DEAD_LETTERED: { tone: 'bad', icon: 'mail-x', word: 'Dead letter' },
+  DELAYED: { tone: 'neutral', icon: 'clock', word: 'Delayed' },
+  DONE: { tone: 'good', icon: 'circle-check', word: 'Done' },
+  FAILED: { tone: 'bad', icon: 'circle-x', word: 'Failed' },
+  IDLE: { tone: 'neutral', icon: 'circle-dashed', word: 'Idle' },
+  INCOMPLETE: { tone: 'warning', icon: 'triangle-alert', word: 'Incomplete' },
+  NO_WORKER: { tone: 'warning', icon: 'unplug', word: 'No worker' },
+  PARKED: { tone: 'bad', icon: 'circle-parking', word: 'Parked' },
+  PAUSED: { tone: 'warning', icon: 'circle-pause', word: 'Paused' },
+  PENDING: { tone: 'neutral', icon: 'circle-dashed', word: 'Pending' },
+  QUEUED: { tone: 'neutral', icon: 'hourglass', word: 'Queued' },
+  READY: { tone: 'neutral', icon: 'hourglass', word: 'Waiting' },
+  RERUN: { tone: 'accent', icon: 'repeat', word: 'Rerun' },
+  RETRIED: { tone: 'accent', icon: 'rotate-ccw', word: 'Retried' },
+  RUNNING: { tone: 'accent', icon: 'circle-play', word: 'Running' },
+};
+
+/**
+ * @param {string} state
+ * @returns {Look}
+ */
+export const lookOf = (state) => LOOKS[state] ?? { tone: 'neutral', icon: 'circle-dot', word: state };
+
+/** @param {{state: string, children?: import('../../kit/html.js').Children}} props */
+export function Badge({ state, children }) {
+  const { tone, icon, word } = lookOf(state);
+  return html`<${State} tone=${tone} icon=${icon}>${children || word}<//>`;
+}
+
+/** @param {Stage} stage */
+export const lacksWorker = (stage) => stage.workers.length === 0 && stage.waiting > 0;
+
+/**
+ * @param {Stage} stage
+ * @param {Pipeline} pipeline
+ */
+export function stageState(stage, pipeline) {
+  if (stage.parked > 0) return 'PARKED';
+  if (pipeline.unanswered.length > 0) return 'INCOMPLETE';
+  if (pipeline.paused) return 'PAUSED';
+  if (lacksWorker(stage)) return 'NO_WORKER';
+  return stage.workers.length > 0 ? 'ACTIVE' : 'IDLE';
+}
+
+/** @param {Pipeline} pipeline */
+export function pipelineState(pipeline) {
+  if (pipeline.unanswered.length > 0) return 'INCOMPLETE';
+  if (pipeline.paused) return 'PAUSED';
+  if (pipeline.problems.length > 0) return 'BLOCKED';
+  const states = pipeline.stages.map((stage) => stageState(stage, pipeline));
+  return ['NO_WORKER', 'PARKED', 'ACTIVE'].find((state) => states.includes(state)) ?? 'IDLE';
+}
+
+/** @param {{pipeline: Pipeline}} props */
+export function PipelineBadge({ pipeline }) {
+  const state = pipelineState(pipeline);
+  return html`<${Badge} state=${state}>${state === 'PARKED' && `${count(pipeline.parked)} parked`}<//>`;
+}
+
+/** @param {Pipeline} pipeline */
+export const nameOf = (pipeline) => `${pipeline.namespace}/${pipeline.name}`;
+
+/**
+ * @param {string} pipeline
+ * @param {string} id
+ */
+export const instanceHref = (pipeline, id) => href(`/pipelines/${pipeline}/${id}`);
+
+/** @param {Instance} instance */
+export const parkedStages = (instance) => instance.stages.filter((stage) => stage.state === 'PARKED');
+
+/**
+ * Returns the time of the answer on the broker's clock. The browser's clock may differ.
+ * @param {InstanceRow} instance
+ */
+export const answeredAt = (instance) => Date.parse(instance.started) + instance.ageMs;
+
+/** @param {Instance} instance */
+export const canOnlyBeCancelled = (instance) =>
+  instance.timeline.some((step) => step.kind === 'PARKED' && step.text.endsWith('can only be cancelled'));
+
+/** @param {InstanceRow} instance */
+export const openMs = ({ started, ended, ageMs }) => (ended ? Date.parse(ended) - Date.parse(started) : ageMs);
+
+/**
+ * A parked stage matters more than a parallel one that still runs.
+ * @param {Instance} instance
+ */
+export const stateOf = (instance) => (parkedStages(instance).length > 0 ? 'PARKED' : instance.state);
