@@ -1,0 +1,124 @@
+import { useEffect, useState } from 'preact/hooks';
+import { Button, Search, Segments } from '../../kit/controls.js';
+import { Empty } from '../../kit/empty.js';
+import { count, duration } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { Toolbar } from '../../kit/page.js';
+import { usePoll } from '../../kit/poll.js';
+import { missingRight, need } from '../../kit/rights.js';
+import { objectHref, setParams, useParam } from '../../kit/router.js';
+import { commandLine } from '../../kit/shell.js';
+import { Table } from '../../kit/table.js';
+import { Text } from '../../kit/text.js';
+import { Time } from '../../kit/time.js';
+import { Badge, instanceHref, nameOf, openMs } from './model.js';
+
+/** @import { InstanceRow, Pipeline, Spec } from './model.js' */
+
+const FIRST_ROWS = 50;
+const MOST_ROWS = 500;
+const TYPING_MS = 250;
+const STATES = [
+  { value: '', label: 'All' },
+  { value: 'open', label: 'Open' },
+  { value: 'parked', label: 'Parked' },
+];
+
+/** @param {InstanceRow} row */
+const linkTo = (row) => instanceHref(row.pipeline, row.id);
+
+/** @type {import('../../kit/table.js').Column<InstanceRow>[]} */
+const COLUMNS = [
+  {
+    title: 'Instance',
+    width: 110,
+    mono: true,
+    cell: (row) => html`<a href=${linkTo(row)}>${row.id}${row.run > 1 && `#${row.run}`}</a>`,
+  },
+  { title: 'Key', width: 170, mono: true, cell: (row) => html`<${Text} value=${row.key} />` },
+  { title: 'State', width: 140, cell: (row) => html`<${Badge} state=${row.state} />` },
+  { title: 'At', width: 130, cell: (row) => row.at.replaceAll(',', ', ') },
+  {
+    title: 'Last failure',
+    mono: true,
+    cell: (row) => html`<span class=${row.state === 'DONE' ? 'muted' : ''}><${Text} value=${row.reason} /></span>`,
+  },
+  { title: 'Started', width: 180, optional: true, cell: (row) => html`<${Time} value=${row.started} />` },
+  { title: 'Duration', width: 96, numeric: true, optional: true, cell: (row) => duration(openMs(row)) },
+];
+
+/**
+ * A search reads all instances, so it waits for a pause in the typing.
+ * @param {string} text
+ */
+function useSettled(text) {
+  const [settled, setSettled] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), TYPING_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+  return text && settled;
+}
+
+/** @param {{name: string}} props */
+function FilterChip({ name }) {
+  const [value, setValue] = useParam(name);
+  return value && html`
+    <${Button} small icon="x" title="Remove this filter" onClick=${() => setValue('')}>
+      <span class="muted">${name}</span> <${Text} value=${value} max=${40} />
+    <//>`;
+}
+
+/** @param {{pipeline: Pipeline, spec: Spec, wanted: string, filtered: boolean}} props */
+function NoInstances({ pipeline: { input }, spec, wanted, filtered }) {
+  if (filtered) {
+    const clear = () => setParams({ state: null, stage: null, reason: null });
+    return html`
+      <${Empty} icon="search" text="No instance matches the filters."
+        action=${html`<${Button} onClick=${clear}>Clear the filters<//>`} />`;
+  }
+  if (wanted) {
+    const search = objectHref('Stream', input, { contains: wanted.trim() });
+    return html`
+      <${Empty} icon="search" text="No open or recently ended instance has exactly this key."
+        action=${html`<${Button} href=${search}>Search the messages of ${input}<//>`} />`;
+  }
+  const type = spec.triggers?.[0].replace(/[*>]/g, 'example');
+  return html`
+    <${Empty} icon="workflow" text="No instances. An event${type ? ` of type ${type}` : ''} in ${input} starts one."
+      action=${html`<${Button} href=${objectHref('Stream', input, { publish: true })}>Publish an event<//>`}
+      command=${commandLine(['pub', input, type && `--type=${type}`, 'hello'])} />`;
+}
+
+/** @param {{pipeline: Pipeline, spec: Spec}} props */
+export function Instances({ pipeline, spec }) {
+  const [state, setState] = useParam('state');
+  const [stage] = useParam('stage');
+  const [reason] = useParam('reason');
+  const [typed, setTyped] = useParam('key');
+  const key = useSettled(typed);
+  const [limit, setLimit] = useState(FIRST_ROWS);
+  const query = { parked: state === 'parked', open: state === 'open', stage, reason, key, newest: true };
+  const { data, error } = usePoll(`/pipelines/${nameOf(pipeline)}/instances`, { ...query, limit: limit + 1 });
+  const hidden = missingRight([need('consume', pipeline.input)]);
+  const empty = html`
+    <${NoInstances} pipeline=${pipeline} spec=${spec} wanted=${key} filtered=${Boolean(state || stage || reason)} />`;
+
+  return html`
+    <div class="pipeline-instances stack">
+      <${Toolbar}>
+        <${Search} placeholder="Find by key" value=${typed} onChange=${setTyped} disabled=${hidden && !typed} />
+        <${Segments} label="State" value=${state} options=${STATES} onChange=${setState} />
+        <${FilterChip} name="stage" />
+        <${FilterChip} name="reason" />
+        ${hidden && html`<span class="label">Keys and reasons are hidden. ${hidden}</span>`}
+      <//>
+      <${Table} label="Instances" columns=${COLUMNS} rows=${data?.slice(0, limit)} error=${error} empty=${empty}
+        rowKey=${(/** @type {InstanceRow} */ row) => row.id} href=${linkTo} />
+      ${data?.length > limit && html`
+        <div class="row">
+          <span class="label">The newest ${count(limit)} are listed. The filters search all instances.</span>
+          ${limit < MOST_ROWS && html`<${Button} small onClick=${() => setLimit(MOST_ROWS)}>Show more<//>`}
+        </div>`}
+    </div>`;
+}

@@ -1,0 +1,127 @@
+// The actions on a pipeline and its instances.
+import { useState } from 'preact/hooks';
+import { Action } from '../../kit/action.js';
+import { Field, Select } from '../../kit/controls.js';
+import { count, plural } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { Facts } from '../../kit/page.js';
+import { either, need } from '../../kit/rights.js';
+import { Text } from '../../kit/text.js';
+import { canOnlyBeCancelled } from './model.js';
+
+/**
+ * @import { Instance } from './model.js'
+ * @typedef {{name: string, stage?: string, reason?: string, amount?: number, unavailable?: string}} Selection
+ */
+
+const FOR_OPERATORS = ['retry', 'pause', 'resume'];
+
+/**
+ * Returns the rights, the request and the command of one order, so that the three cannot differ.
+ * @param {string} verb
+ * @param {string} name
+ * @param {{instance?: string, parked?: boolean, stage?: string, reason?: string, from?: string}} [query]
+ */
+function order(verb, name, query = {}) {
+  const { instance, parked, ...options } = query;
+  const flags = Object.entries(options).map(([flag, value]) => value && `--${flag}=${value}`);
+  const manage = need('manage', name);
+  return {
+    needs: [FOR_OPERATORS.includes(verb) ? either(manage, need('cluster: operate')) : manage],
+    request: { method: 'POST', path: `/pipelines/${name}/${verb}`, query },
+    command: ['pipeline', verb, name, instance, parked && '--parked', ...flags, verb === 'cancel' && '--yes'],
+  };
+}
+
+/**
+ * The keys close an open dialog when the state changes, so that it never confirms the opposite.
+ * @param {{name: string, paused: boolean}} props
+ */
+export function PauseOrResume({ name, paused }) {
+  return paused
+    ? html`
+      <${Action} key="resume" label="Resume" icon="play" kind="primary" title="Resume ${name}?"
+        ...${order('resume', name)} done=${() => `Resumed ${name}`}>
+        <p>Instances start again, and workers get tasks.</p>
+      <//>`
+    : html`
+      <${Action} key="pause" label="Pause" icon="pause" title="Pause ${name}?"
+        ...${order('pause', name)} done=${() => `Paused ${name}`}>
+        <p>No instance starts, and workers get no tasks. Running attempts may finish. New events wait in the input.</p>
+      <//>`;
+}
+
+/** @param {Selection} selection */
+function matches({ name, stage, reason, amount }) {
+  return html`
+    <${Facts} items=${[
+      ['Pipeline', name],
+      ['Parked at', stage || 'any stage'],
+      ['Reason', reason ? html`<${Text} mono multiline value=${reason} />` : 'any'],
+      ['Instances', `all that match, listed or not${amount === undefined ? '' : `: ${count(amount)} now`}`],
+    ]} />`;
+}
+
+/** @param {Selection & {label: string, kind?: string}} props */
+export function RetryParked({ label, kind, ...selection }) {
+  const { name, stage, reason, unavailable } = selection;
+  return html`
+    <${Action} small label=${label} kind=${kind} icon="rotate-ccw" title="Retry the parked instances?"
+      confirm="Retry" unavailable=${unavailable} ...${order('retry', name, { parked: true, stage, reason })}
+      done=${(/** @type {{retried: number}} */ { retried }) => `Retried ${plural(retried, 'instance')}`}>
+      <p>The parked stages get all their attempts again. Stages that are done do not run again.</p>
+      ${matches(selection)}
+    <//>`;
+}
+
+/** @param {Selection} selection */
+export function CancelParked(selection) {
+  const { name, stage, reason, unavailable } = selection;
+  return html`
+    <${Action} small label="Cancel all" icon="ban" title="Cancel the parked instances?" typeName=${name}
+      unavailable=${unavailable} ...${order('cancel', name, { parked: true, stage, reason })}
+      done=${(/** @type {{cancelled: number}} */ { cancelled }) => `Cancelled ${plural(cancelled, 'instance')}`}>
+      <p>Their remaining stages never run. Outputs of finished stages stay.</p>
+      ${matches(selection)}
+    <//>`;
+}
+
+/** @param {{instance: Instance}} props */
+export function Retry({ instance }) {
+  const { pipeline, id, at } = instance;
+  return html`
+    <${Action} label="Retry" icon="rotate-ccw" kind="primary" title="Retry instance ${id}?"
+      unavailable=${canOnlyBeCancelled(instance) ? 'Its event is too large, so it can only be cancelled.' : ''}
+      ...${order('retry', pipeline, { instance: id })} done=${() => `Retried ${id}`}>
+      <p>It gets all its attempts at <b>${at}</b> again. Stages that are done do not run again.</p>
+    <//>`;
+}
+
+/** @param {{instance: Instance}} props */
+export function Cancel({ instance: { pipeline, id } }) {
+  return html`
+    <${Action} label="Cancel instance" icon="ban" title="Cancel instance ${id}?" typeName=${id}
+      ...${order('cancel', pipeline, { instance: id })} done=${() => `Cancelled ${id}`}>
+      <p>Its remaining stages do not run. Outputs of finished stages stay.</p>
+    <//>`;
+}
+
+/** @param {{instance: Instance}} props */
+export function Rerun({ instance }) {
+  const { pipeline, id, stages } = instance;
+  // By default, an instance that was given up repeats no finished work.
+  const [from, setFrom] = useState(stages.find((stage) => stage.state !== 'DONE')?.name ?? '');
+  const options = [
+    { value: '', label: 'All stages' },
+    ...stages.map(({ name }) => ({ value: name, label: `From ${name} on` })),
+  ];
+  return html`
+    <${Action} label="Rerun" icon="repeat" title="Run instance ${id} again?"
+      unavailable=${canOnlyBeCancelled(instance) ? 'Its event was too large to be kept.' : ''}
+      ...${order('rerun', pipeline, { instance: id, from })} done=${() => `Started ${id} again`}>
+      <p>The stages write their outputs again. The idempotency key is new, so other systems repeat their work.</p>
+      <${Field} label="Stages" hint="Stages that were never done run in any case.">
+        <${Select} label="Stages" value=${from} options=${options} onChange=${setFrom} />
+      <//>
+    <//>`;
+}

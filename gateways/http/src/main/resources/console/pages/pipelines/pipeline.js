@@ -1,0 +1,114 @@
+import { useMemo } from 'preact/hooks';
+import { path } from '../../kit/api.js';
+import { Button } from '../../kit/controls.js';
+import { Await } from '../../kit/empty.js';
+import { count, plural, sentence } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { useKey } from '../../kit/keys.js';
+import { Notes } from '../../kit/notes.js';
+import { Card, Figure, Figures, Page, Tabs, Toolbar } from '../../kit/page.js';
+import { usePoll } from '../../kit/poll.js';
+import { href, hrefWith, useParam } from '../../kit/router.js';
+import { RangeSwitch, SeriesChart, useSeries } from '../../kit/series.js';
+import { Failures } from './failures.js';
+import { Graph } from './graph.js';
+import { Instances } from './instances.js';
+import { nameOf, PipelineBadge } from './model.js';
+import { PauseOrResume } from './orders.js';
+import { DONE, formatRate, rateMeter } from './rates.js';
+import { selectStage, StageDetails, StageTable } from './stages.js';
+
+/**
+ * @import { Pipeline, Spec } from './model.js'
+ * @typedef {{spec: Spec, status: Pipeline}} Described
+ */
+
+const TABS = [
+  { id: 'instances', label: 'Instances' },
+  { id: 'stages', label: 'Stages' },
+  { id: 'charts', label: 'Charts' },
+];
+
+/** @param {Pipeline} pipeline */
+function warnings({ problems, unanswered, lost }) {
+  const silent = plural(unanswered.length, 'partition');
+  return [
+    ...unanswered.slice(0, 1).map(({ reason }) => `The figures leave out ${silent}: ${reason}`),
+    ...problems.map(sentence),
+    ...lost > 0 ? [`Retention deleted ${plural(lost, 'record')} before the pipeline could read them.`] : [],
+  ];
+}
+
+/** @param {{pipeline: Pipeline, spec: Spec, rate?: number}} props */
+function KeyFigures({ pipeline, spec, rate }) {
+  const { open, parked, done, cancelled, deadLettered } = pipeline;
+  /** @param {string} state */
+  const only = (state) => hrefWith({ state, stage: null, reason: null, key: null, tab: null });
+  return html`
+    <${Figures}>
+      <${Figure} label="Throughput" value=${formatRate(rate)} unit="/s" />
+      <${Figure} label="Open" value=${count(open)} href=${only('open')} />
+      <${Figure} label="Parked" value=${count(parked)} tone=${parked > 0 && 'bad'} href=${only('parked')} />
+      <${Figure} label="Done" value=${count(done)} />
+      <${Figure} label="Cancelled" value=${count(cancelled)} />
+      ${spec.deadLetter && html`
+        <${Figure} label="Dead letters" value=${count(deadLettered)}
+          href=${href(`/dlq/${nameOf(pipeline)}`, { pipeline: true })} />`}
+    <//>`;
+}
+
+/** @param {{pipeline: Pipeline}} props */
+function Charts({ pipeline }) {
+  const series = useSeries(`Pipeline/${nameOf(pipeline)}`);
+  const flow = [{ name: 'recordsIn', label: 'Started' }, { name: 'recordsOut', label: 'Done' }];
+  const backlog = [
+    { name: 'open', label: 'Open' },
+    { name: 'lag', label: 'Unread' },
+    { name: 'parked', label: 'Parked', tone: 'bad' },
+  ];
+  return html`
+    <${Toolbar}><${RangeSwitch} /><//>
+    <div class="columns">
+      <${SeriesChart} title="Instances a second" of=${series} lines=${flow} />
+      <${SeriesChart} title="Backlog" of=${series} lines=${backlog} />
+    </div>`;
+}
+
+/** @param {{pipeline: Pipeline, spec: Spec, stale: boolean}} props */
+function Contents({ pipeline, spec, stale }) {
+  const [stage] = useParam('stage');
+  const [tab, setTab] = useParam('tab', 'instances');
+  const meter = useMemo(() => rateMeter(), []);
+  const rates = useMemo(() => (stale ? new Map() : meter(pipeline)), [meter, pipeline, stale]);
+  const Panel = { stages: StageTable, charts: Charts }[tab] ?? Instances;
+  useKey('Escape', () => selectStage(''), stage !== '');
+
+  return html`
+    <${Notes} notes=${warnings(pipeline)} />
+    <${KeyFigures} pipeline=${pipeline} spec=${spec} rate=${rates.get(DONE)} />
+    <${Card} flush>
+      <${Graph} pipeline=${pipeline} spec=${spec} rates=${rates} selected=${stage} onSelect=${selectStage} />
+      <${StageDetails} pipeline=${pipeline} spec=${spec} name=${stage} />
+    <//>
+    ${pipeline.parked > 0 && html`<${Failures} pipeline=${pipeline} />`}
+    <${Tabs} tabs=${TABS} value=${tab} onChange=${setTab} />
+    <${Panel} pipeline=${pipeline} spec=${spec} />`;
+}
+
+/** @param {{namespace: string, name: string}} props */
+export default function PipelinePage({ namespace, name }) {
+  /** @type {import('../../kit/poll.js').Loaded<Described>} */
+  const loaded = usePoll(path`/objects/Pipeline/${namespace}/${name}`);
+  const pipeline = loaded.data?.status;
+  const actions = pipeline && html`
+    <${Button} icon="pencil" href=${href('/documents', { object: `Pipeline/${nameOf(pipeline)}` })}>Edit<//>
+    <${PauseOrResume} name=${nameOf(pipeline)} paused=${pipeline.paused} />`;
+
+  return html`
+    <${Page} title=${name} state=${pipeline && html`<${PipelineBadge} pipeline=${pipeline} />`} actions=${actions}>
+      <${Await} of=${loaded}>
+        ${(/** @type {Described} */ { status, spec }) => html`
+          <${Contents} pipeline=${status} spec=${spec} stale=${Boolean(loaded.error)} />`}
+      <//>
+    <//>`;
+}

@@ -1,0 +1,79 @@
+import { Command } from '../../kit/copy.js';
+import { count, duration } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { objectHref, setParams } from '../../kit/router.js';
+import { commandLine, operand } from '../../kit/shell.js';
+import { Table } from '../../kit/table.js';
+import { Text } from '../../kit/text.js';
+import { Badge, nameOf, stageState } from './model.js';
+
+/** @import { Pipeline, Spec, Stage } from './model.js' */
+
+/** @param {Stage} stage */
+const workers = (stage) => html`
+  <span class="pipeline-list">${stage.workers.map((name) => html`<${Text} value=${name} />`)}</span>`;
+
+/** @param {{pipeline: string, stage: string}} props */
+export function WorkCommand({ pipeline, stage }) {
+  return html`<${Command} text=${commandLine(['pipeline', 'work', '--exec', './worker', pipeline, ...operand(stage)])} />`;
+}
+
+/**
+ * The settings and workers of the selected stage.
+ * @param {{pipeline: Pipeline, spec: Spec, name: string}} props
+ */
+export function StageDetails({ pipeline, spec, name }) {
+  const stage = pipeline.stages.find((each) => each.name === name);
+  if (!stage) return null;
+  const { timeout, retry, outputs } = spec.stages.find((each) => each.name === name) ?? {};
+  const streams = outputs?.map(({ namespace = pipeline.namespace, stream }) => html`
+    <a href=${objectHref('Stream', `${namespace}/${stream}`)}>${stream}</a>`);
+  const facts = [
+    ['Stage', html`<b>${name}</b>`],
+    ['Done', count(stage.done)],
+    ['Failed attempts', count(stage.failed)],
+    ['In back-off', count(stage.backingOff)],
+    ['Timeout', timeout],
+    ['Attempts', retry && `${count(retry.maxAttempts)}, ${retry.backoff.from} to ${retry.backoff.to} apart`],
+    ['Writes to', streams && html`<span class="pipeline-list">${streams}</span>`],
+    stage.workers.length > 0
+      ? ['Workers', workers(stage)]
+      : ['Start a worker', html`<${WorkCommand} pipeline=${nameOf(pipeline)} stage=${name} />`],
+  ];
+  return html`
+    <dl class="stage-details live">
+      ${facts.map(([label, value]) => value && html`<div><dt class="label">${label}</dt><dd>${value}</dd></div>`)}
+    </dl>`;
+}
+
+/**
+ * @param {string} title
+ * @param {(stage: Stage) => number} value
+ * @returns {import('../../kit/table.js').Column<Stage>}
+ */
+const figure = (title, value) => ({ title, numeric: true, width: 92, cell: (row) => count(value(row)), sort: value });
+
+/** @param {{pipeline: Pipeline}} props */
+export function StageTable({ pipeline }) {
+  /** @type {import('../../kit/table.js').Column<Stage>[]} */
+  const columns = [
+    { title: 'Stage', cell: (row) => row.name, sort: (row) => row.name },
+    { title: 'State', width: 130, cell: (row) => html`<${Badge} state=${stageState(row, pipeline)} />` },
+    { title: 'Workers', optional: true, cell: workers },
+    figure('Waiting', (row) => row.waiting),
+    figure('Running', (row) => row.inFlight),
+    figure('Parked', (row) => row.parked),
+    figure('Done', (row) => row.done),
+    { ...figure('Failures', (row) => row.failed), optional: true },
+    { ...figure('Oldest', (row) => row.oldestMs), cell: (row) => duration(row.oldestMs || null) },
+  ];
+  return html`
+    <${Table} label="Stages" columns=${columns} rows=${pipeline.stages}
+      rowKey=${(/** @type {Stage} */ row) => row.name}
+      onOpen=${(/** @type {Stage} */ row) => selectStage(row.name)} />`;
+}
+
+/** @param {string} stage '' = none */
+export function selectStage(stage) {
+  setParams({ stage, reason: null, tab: null });
+}
