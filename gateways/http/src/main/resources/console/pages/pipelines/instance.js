@@ -1,0 +1,84 @@
+import { path } from '../../kit/api.js';
+import { Await } from '../../kit/empty.js';
+import { duration, sentence } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { Notes } from '../../kit/notes.js';
+import { Card, Facts, Page } from '../../kit/page.js';
+import { usePoll } from '../../kit/poll.js';
+import { missingRight, need } from '../../kit/rights.js';
+import { objectHref } from '../../kit/router.js';
+import { Text } from '../../kit/text.js';
+import { Time } from '../../kit/time.js';
+import { ValueView } from '../../kit/value-view.js';
+import { History } from './history.js';
+import { Badge, openMs, stateOf } from './model.js';
+import { Cancel, Rerun } from './orders.js';
+import { Timeline } from './timeline.js';
+import { Verdict } from './verdict.js';
+
+/**
+ * @import { Loaded } from '../../kit/poll.js'
+ * @import { Instance, Pipeline } from './model.js'
+ * @typedef {{offset: number, value: string | null, valueEncoding?: string}} Message
+ */
+
+/** @param {{input: string, id: string}} props */
+function EventValue({ input, id }) {
+  const [partition, from] = id.split('/');
+  const hidden = missingRight([need('consume', input)]);
+  const loaded = usePoll(hidden ? null : `/streams/${input}/records`, { partition, from, count: 1 }, { everyMs: 0 });
+  if (hidden) return html`<p class="muted">The event and the reasons are hidden. ${hidden}</p>`;
+  return html`
+    <${Await} of=${loaded}>
+      ${(/** @type {Message[]} */ [message]) => message?.offset === Number(from)
+        ? html`<${ValueView} value=${message.value} encoding=${message.valueEncoding} />`
+        : html`<p class="muted">The stream no longer has this event. The stages use the instance's own copy.</p>`}
+    <//>`;
+}
+
+/** @param {{instance: Instance, pipeline?: Pipeline}} props */
+function EventCard({ instance, pipeline }) {
+  const { id, key, type, eventId, started, ended, revision } = instance;
+  const input = pipeline?.input;
+  const sameKey = objectHref('Pipeline', instance.pipeline, { key });
+  return html`
+    <${Card} title="Event">
+      <${Facts} items=${[
+        key && ['Key', html`<a href=${sameKey} title="All instances of this key"><${Text} mono value=${key} /></a>`],
+        type && ['Type', html`<${Text} mono value=${type} />`],
+        eventId && ['Id', html`<${Text} mono value=${eventId} />`],
+        input && ['Message', html`<a class="mono" href=${objectHref('Stream', input, { message: id })}>${input}/${id}</a>`],
+        ['Started', html`<${Time} value=${started} />`],
+        [ended ? 'Took' : 'Open for', duration(openMs(instance))],
+        pipeline && pipeline.revision !== revision && ['Revision', `${revision}; the pipeline has ${pipeline.revision}`],
+      ]} />
+      ${input && html`<${EventValue} input=${input} id=${id} />`}
+    <//>`;
+}
+
+/** @param {{namespace: string, name: string, partition: string, offset: string}} props */
+export default function InstancePage({ namespace, name, partition, offset }) {
+  /** @type {Loaded<Instance>} */
+  const loaded = usePoll(path`/pipelines/${namespace}/${name}/instances/${partition}/${offset}`);
+  /** @type {Loaded<Pipeline>} */
+  const { data: pipeline } = usePoll(path`/pipelines/${namespace}/${name}`);
+  const instance = loaded.data;
+  const label = `Instance ${partition}/${offset}`;
+  if (!instance) return html`<${Page} title=${label}><${Await} of=${loaded} /><//>`;
+
+  const subtitle = html`
+    ${label} of <a href=${objectHref('Pipeline', instance.pipeline)}>${instance.pipeline}</a>
+    ${instance.run > 1 && `, run ${instance.run}`}`;
+  return html`
+    <${Page} title=${html`<${Text} value=${instance.key || instance.id} max=${80} />`} subtitle=${subtitle}
+      state=${html`<${Badge} state=${stateOf(instance)} />`}
+      actions=${html`<${instance.ended ? Rerun : Cancel} instance=${instance} />`}>
+      <${Await} of=${loaded}>${() => html`<${Verdict} instance=${instance} pipeline=${pipeline} />`}<//>
+      ${!instance.ended && html`<${Notes} notes=${pipeline?.problems.map(sentence)} />`}
+      <${Card} flush title="Attempts"><${Timeline} instance=${instance} /><//>
+      <div class="instance-columns">
+        <${Card} flush title="History"><${History} instance=${instance} /><//>
+        <${EventCard} instance=${instance} pipeline=${pipeline} />
+      </div>
+    <//>`;
+}

@@ -1,0 +1,101 @@
+import { duration } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { visible } from '../../kit/text.js';
+import { formatTime, useZone } from '../../kit/time.js';
+import { timeAxis } from './axis.js';
+import { answeredAt, Badge, lookOf } from './model.js';
+
+/**
+ * @import { Span } from './axis.js'
+ * @import { Instance, StageRun } from './model.js'
+ * @typedef {Span & {state: string, attempt: number, text: string}} Bar
+ */
+
+/**
+ * Returns a bar for each attempt that has ended, runs, or is due later.
+ * @param {Instance} instance
+ * @param {StageRun} stage
+ * @returns {Bar[]}
+ */
+function attemptsOf(instance, stage) {
+  const bars = instance.timeline
+    .filter((step) => step.stage === stage.name && ['DONE', 'FAILED'].includes(step.kind))
+    .map(({ at, kind, attempt, tookMs, who, text }) => ({
+      from: Date.parse(at) - tookMs,
+      to: Date.parse(at),
+      state: kind,
+      attempt,
+      text: `${kind.toLowerCase()} after ${duration(tookMs)} at ${who}${text && `: ${text}`}`,
+    }));
+  const now = answeredAt(instance);
+  const at = Date.parse(stage.at ?? '');
+  const { state, attempts, worker } = stage;
+  if (state === 'RUNNING') {
+    bars.push({ from: at, to: Math.max(at, now), state, attempt: attempts, text: `is running at ${worker}` });
+  } else if (state === 'READY' && at > now) {
+    bars.push({ from: at, to: at, state, attempt: attempts + 1, text: `is due at ${formatTime(at)}` });
+  }
+  return bars;
+}
+
+/**
+ * @param {Instance} instance
+ * @param {StageRun} stage
+ * @param {number} end
+ * @returns {Span[]}
+ */
+function parkedSpans({ timeline }, stage, end) {
+  const steps = timeline.filter((step) => step.stage === stage.name || !step.stage);
+  const times = steps.map((step) => Date.parse(step.at));
+  return steps.flatMap(({ kind }, index) => kind === 'PARKED' ? { from: times[index], to: times[index + 1] ?? end } : []);
+}
+
+/** @param {{instance: Instance}} props */
+export function Timeline({ instance }) {
+  useZone();
+  const end = instance.ended ? Date.parse(instance.ended) : answeredAt(instance);
+  const lanes = instance.stages.map((stage) => ({ stage, bars: attemptsOf(instance, stage) }));
+  const moments = [Date.parse(instance.started), end, ...instance.timeline.map((step) => Date.parse(step.at))];
+  const axis = timeAxis([...moments.map((at) => ({ from: at, to: at })), ...lanes.flatMap(({ bars }) => bars)]);
+
+  /** @param {{from: number, to?: number}} span */
+  const place = ({ from, to }) => ({
+    left: `${100 * axis.place(from)}%`,
+    width: to && `${100 * (axis.place(to) - axis.place(from))}%`,
+  });
+
+  /** @param {{stage: StageRun, bars: Bar[]}} lane */
+  const drawLane = ({ stage, bars }) => html`
+    <div key=${stage.name} class="timeline-lane" role="group" aria-label=${stage.name}>
+      <span class="truncate" title=${stage.name}>${stage.name}</span>
+      <span><${Badge} state=${stage.state}>${instance.ended && stage.state !== 'DONE' && 'Not done'}<//></span>
+      <div class="timeline-track">
+        ${bars.length > 1 && html`
+          <span class="timeline-wait" style=${place({ from: bars[0].to, to: bars[bars.length - 1].from })} />`}
+        ${parkedSpans(instance, stage, end).map((span) => html`
+          <span class="timeline-parked bad" style=${place(span)}
+            title="Parked for ${duration(span.to - span.from)}">parked</span>`)}
+        ${bars.map((bar) => html`
+          <span class="timeline-bar ${lookOf(bar.state).tone}" role="img" style=${place(bar)}
+            title=${visible(`Attempt ${bar.attempt} ${bar.text}`)}>${bar.attempt}</span>`)}
+        ${bars.length === 0 && !instance.ended && stage.waitsFor.length > 0 && html`
+          <span class="timeline-note label truncate">waits for ${stage.waitsFor.join(', ')}</span>`}
+      </div>
+    </div>`;
+
+  return html`
+    <div class="timeline live">
+      <div class="timeline-axis label" aria-hidden="true">
+        ${axis.ticks.map(({ time, afterMs }) => html`
+          <span class="timeline-tick" style=${place({ from: time })}>
+            ${afterMs ? `+${duration(afterMs)}` : formatTime(time, { date: false })}
+          </span>`)}
+        ${axis.folds.map((fold) => html`
+          <span class="timeline-fold" style=${place(fold)} title="This wait is drawn shorter">
+            ${duration(fold.to - fold.from)}
+          </span>`)}
+        ${!instance.ended && html`<span class="timeline-now" style=${place({ from: end })} />`}
+      </div>
+      ${lanes.map(drawLane)}
+    </div>`;
+}

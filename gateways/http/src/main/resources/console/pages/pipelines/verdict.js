@@ -1,0 +1,119 @@
+// Says in a sentence where an instance stands and why, and what a retry has led to.
+import { useMemo } from 'preact/hooks';
+import { Button } from '../../kit/controls.js';
+import { duration, plural } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { href } from '../../kit/router.js';
+import { Notice } from '../../kit/state.js';
+import { Text } from '../../kit/text.js';
+import { useNow } from '../../kit/time.js';
+import { answeredAt, instanceHref, lookOf, openMs, parkedStages, stateOf } from './model.js';
+import { Retry } from './orders.js';
+import { WorkCommand } from './stages.js';
+
+/**
+ * @import { Children } from '../../kit/html.js'
+ * @import { Instance, Pipeline, StageRun } from './model.js'
+ */
+
+/**
+ * Counts on the broker's clock, from the arrival of the answer.
+ * @param {{instance: Instance, until: string}} props
+ */
+function Countdown({ instance, until }) {
+  useNow(500);
+  const leftMs = Date.parse(until) - answeredAt(instance);
+  const due = useMemo(() => performance.now() + leftMs, [leftMs]);
+  const seconds = Math.ceil((due - performance.now()) / 1000);
+  return html`<b role="timer">${seconds > 0 ? `in ${duration(seconds * 1000)}` : 'now'}</b>`;
+}
+
+/** @param {string} text */
+const reason = (text) => text && html`<div><${Text} mono multiline value=${text} max=${1000} /></div>`;
+
+/** @param {Instance} instance @param {StageRun} stage */
+function lastReason({ timeline }, stage) {
+  const [last, before] = timeline.filter((step) => step.stage === stage.name).reverse();
+  return reason(last?.text || (last?.kind === 'PARKED' && before?.text) || '');
+}
+
+/** @param {Instance} instance @param {StageRun} stage @param {Pipeline} [pipeline] */
+function activity(instance, stage, pipeline) {
+  const { name, state, attempts, at, worker } = stage;
+  if (state === 'RUNNING') return html`<div>Attempt ${attempts} of ${name} runs at <${Text} value=${worker} />.</div>`;
+  if (state !== 'READY') return null;
+  if (at && Date.parse(at) > answeredAt(instance)) {
+    return html`
+      <div>Attempt ${attempts + 1} of ${name} is due <${Countdown} instance=${instance} until=${at} />.</div>
+      ${lastReason(instance, stage)}`;
+  }
+  if (pipeline?.paused) return html`<div>The stage ${name} waits, because the pipeline is paused.</div>`;
+  const workers = pipeline?.stages.find((each) => each.name === name)?.workers;
+  if (workers?.length !== 0) return html`<div>The stage ${name} waits for a free worker.</div>`;
+  return html`
+    <div>The stage ${name} has no worker. Start its service, or run:</div>
+    <${WorkCommand} pipeline=${instance.pipeline} stage=${name} />`;
+}
+
+/**
+ * @param {Instance} instance
+ * @returns {{title: Children, body?: Children, action?: Children}}
+ */
+function explain(instance) {
+  const { pipeline, timeline, behind, ended } = instance;
+  const at = instance.at.replaceAll(',', ', ');
+  const order = timeline.findLast(({ kind }) => kind === 'RETRIED' || kind === 'RERUN');
+  const second = order?.kind === 'RERUN' ? 'The rerun' : 'The retry';
+
+  switch (stateOf(instance)) {
+    case 'PARKED': {
+      const parked = parkedStages(instance);
+      const attempts = parked.length === 1 && parked[0].attempts;
+      const again = order?.kind === 'RETRIED' && parked.some(({ name }) => name === order.stage);
+      const place = `at ${at}${attempts ? ` after ${plural(attempts, 'attempt')}` : ''}`;
+      return {
+        title: again ? `The retry failed: parked again ${place}` : `Parked ${place}`,
+        body: html`
+          ${parked.map((stage) => lastReason(instance, stage))}
+          <div class="muted">It stays here until it is retried or cancelled.</div>`,
+        action: html`<${Retry} instance=${instance} />`,
+      };
+    }
+    case 'DONE':
+      return order && ended
+        ? { title: `${second} worked: all stages were done ${duration(Date.parse(ended) - Date.parse(order.at))} later` }
+        : { title: `All stages were done in ${duration(openMs(instance))}` };
+    case 'CANCELLED':
+      return { title: html`Cancelled by <${Text} value=${timeline.at(-1)?.who} />` };
+    case 'DEAD_LETTERED':
+      return {
+        title: `Given up at ${timeline.at(-1)?.stage}: its event is a dead letter`,
+        body: reason(instance.reason),
+        action: html`<${Button} href=${href(`/dlq/${pipeline}`, { pipeline: true })}>Open the dead letters<//>`,
+      };
+    case 'BEHIND_KEY':
+      return {
+        title: `Waits for ${behind}, an earlier instance of its key`,
+        action: behind && html`<${Button} href=${instanceHref(pipeline, behind)}>Open ${behind}<//>`,
+      };
+    case 'DELAYED':
+      return { title: html`Its event is due <${Countdown} instance=${instance} until=${instance.delayedUntil} />` };
+    case 'QUEUED':
+      return { title: 'Waits until fewer than maxParallel instances run' };
+    default:
+      return { title: order ? `${second} is under way at ${at}` : `Under way at ${at}` };
+  }
+}
+
+/** @param {{instance: Instance, pipeline?: Pipeline}} props */
+export function Verdict({ instance, pipeline }) {
+  const { title, body, action } = explain(instance);
+  const { tone, icon } = lookOf(stateOf(instance));
+  return html`
+    <${Notice} tone=${tone} icon=${icon} title=${html`<span aria-live="polite">${title}</span>`} action=${action}>
+      <div class="instance-verdict">
+        ${body}
+        ${!instance.ended && instance.stages.map((stage) => activity(instance, stage, pipeline))}
+      </div>
+    <//>`;
+}
