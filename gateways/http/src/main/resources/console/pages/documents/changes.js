@@ -1,0 +1,99 @@
+// The requests that plan, apply and delete.
+import { Action } from '../../kit/action.js';
+import { ApiError, send } from '../../kit/api.js';
+import { sentence } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { Notes } from '../../kit/notes.js';
+import { need } from '../../kit/rights.js';
+import { setParams } from '../../kit/router.js';
+import { Notice } from '../../kit/state.js';
+import { obstacles, realChanges, summaryOf } from './plan.js';
+
+/**
+ * @import { Plan } from './plan.js'
+ * @typedef {{text: string, namespace: string, takeOver: boolean}} Draft
+ */
+
+/**
+ * @param {'plan' | 'apply'} verb
+ * @param {Draft} draft
+ * @param {string[]} [allowDataLoss]
+ */
+export function callOf(verb, { text, namespace, takeOver }, allowDataLoss = []) {
+  const query = { namespace, takeOver, allowDataLoss };
+  const losses = allowDataLoss.map((object) => `--allow-data-loss=${object}`);
+  return {
+    request: { method: 'POST', path: `/${verb}`, query, headers: { 'Content-Type': 'application/yaml' }, body: text },
+    command: [verb, '-f', '-', namespace && `--namespace=${namespace}`, takeOver && '--take-over', ...losses],
+    stdin: text,
+  };
+}
+
+/** @param {Draft} draft @param {AbortSignal} [signal] @returns {Promise<Plan>} */
+export const askPlan = (draft, signal) => send('POST', '/plan', { ...callOf('plan', draft).request, signal });
+
+/**
+ * Leaves out the warnings, whose counts change with the traffic.
+ * @param {Plan} plan
+ */
+const essence = (plan) => JSON.stringify(realChanges(plan).map(({ action, object, fields }) => [action, object, fields]));
+
+/** @param {Plan} [plan] */
+export function whyNotApply(plan) {
+  if (!plan || plan.applied) return 'Plan first.';
+  if (obstacles(plan).length > 0) return 'Correct the problems, then plan again.';
+  return realChanges(plan).length === 0 ? 'There is nothing to change.' : '';
+}
+
+/** @param {{draft: Draft, plan?: Plan, onApplied: (result: Plan) => void}} props `plan` is that of this draft */
+export function Apply({ draft, plan, onApplied }) {
+  const changes = realChanges(plan);
+  const losses = changes.filter((change) => change.losesData);
+  const call = callOf('apply', draft, losses.map(({ object }) => object));
+
+  /**
+   * The plan may be hours old, and must not undo a change that its reader has not seen.
+   * @param {unknown} _progress
+   * @param {AbortSignal} signal
+   */
+  async function apply(_progress, signal) {
+    if (!plan || essence(await askPlan(draft, signal)) !== essence(plan)) {
+      const error = { code: 'CONFLICT', message: 'the objects have changed since this plan', advice: 'plan again' };
+      throw new ApiError(409, { error });
+    }
+    return send('POST', '/apply', call.request);
+  }
+
+  return html`
+    <${Action} label="Apply" icon="check" kind="primary" title="Apply the plan?" ...${call} run=${apply}
+      needs=${[need('manage')]} unavailable=${whyNotApply(plan)}
+      typeName=${losses.map(({ kind, object }) => object.slice(kind.length + 1)).join(' ')}
+      done=${(/** @type {Plan} */ result) => `Applied: ${summaryOf(result)}`} onDone=${onApplied}>
+      <p><b>${plan && summaryOf(plan)}.</b> Either all changes take effect, or none.</p>
+      ${losses.map(({ object, loss }) => html`
+        <${Notice} tone="bad" icon="triangle-alert" title="${object} loses data">${sentence(loss)}<//>`)}
+      <${Notes} notes=${changes.flatMap(({ warnings = [] }) => warnings).map(sentence)} />
+    <//>`;
+}
+
+/** @type {Record<string, string | undefined>} */
+const LOSSES = {
+  Stream: 'All its records are deleted.',
+  Group: 'Its position, and its unfinished and delayed messages, are dropped.',
+  Pipeline: 'Its open instances and its history are dropped.',
+  Issuer: 'Its tokens and sessions stop working.',
+};
+
+/** @param {{object: string}} props `KIND/NAMESPACE/NAME` or `KIND/NAME` */
+export function Delete({ object }) {
+  const [kind, ...parts] = object.split('/');
+  const name = parts.join('/');
+  return html`
+    <${Action} small label="Delete" icon="trash-2" kind="ghost" title="Delete ${object}?" typeName=${name}
+      needs=${[parts.length > 1 ? need('manage', name) : need('cluster: admin')]}
+      request=${{ method: 'POST', path: '/delete', query: { object, allowDataLoss: true } }}
+      command=${['delete', object, '--allow-data-loss']}
+      done=${() => `Deleted ${object}`} onDone=${() => setParams({ object: null })}>
+      <p>${LOSSES[kind]} An object that is in use cannot be deleted.</p>
+    <//>`;
+}

@@ -1,0 +1,48 @@
+/** @type {Record<string, (namespace: string) => string>} */
+const TEMPLATES = {
+  Stream: (namespace) => `kind: Stream
+metadata: {namespace: ${namespace}, name: example}
+spec:
+  partitions: 3
+`,
+  Group: (namespace) => `${TEMPLATES.Stream(namespace)}---
+kind: Group
+metadata: {namespace: ${namespace}, name: example-readers}
+spec:
+  stream: example
+  ordering: key
+`,
+  Pipeline: (namespace) => `${TEMPLATES.Stream(namespace)}---
+kind: Pipeline
+metadata: {namespace: ${namespace}, name: example-flow}
+spec:
+  input: example
+  stages:
+    - {name: reserve}
+    - {name: charge, timeout: 30s}
+    - {name: ship, after: [reserve, charge]}
+`,
+  Namespace: () => `kind: Namespace
+metadata: {name: example}
+`,
+  Role: (namespace) => `kind: Role
+metadata: {name: example-service}
+spec:
+  allow:
+    - namespace: ${namespace}
+      publish: [example]
+      consume: [example]
+      groups: ["example-*"]
+`,
+};
+
+export const KINDS = Object.keys(TEMPLATES);
+
+/**
+ * Returns documents to start from. Each example can be applied as it is.
+ * @param {string} kind
+ * @param {string} namespace from the address, so a link must not add lines through it
+ */
+export function template(kind, namespace) {
+  return KINDS.includes(kind) ? TEMPLATES[kind](/^[a-z0-9-]+$/.test(namespace) ? namespace : 'default') : '';
+}
