@@ -79,7 +79,7 @@ public final class Dispatcher implements RequestHandler {
         Caller caller = new Caller(session.id(), session.clientName(), address);
 
         return api.admissions()
-                .admit(caller, "HELLO", credentials(session, hello), session::abort)
+                .admit(caller, "HELLO", credentials(hello, session.protection()), session::abort)
                 .thenApply(admission ->
                         switch (admission) {
                             case Admission.Admitted admitted -> opened(session, admitted);
@@ -89,13 +89,13 @@ public final class Dispatcher implements RequestHandler {
     }
 
     /** For the caller of a gateway, the node key only encrypts. */
-    private static Credentials credentials(Session session, Hello hello) {
+    static Credentials credentials(Hello hello, Protection protection) {
         boolean relayed = !hello.getVoucher().isEmpty();
         boolean absent = relayed && hello.getToken().toStringUtf8().equals(AccessTokens.ABSENT);
         return new Credentials(
                 hello.getUser(),
                 absent ? ByteString.EMPTY : hello.getToken(),
-                !relayed && session.protection() == Protection.NODE);
+                !relayed && protection == Protection.NODE);
     }
 
     private HelloAnswer opened(Session session, Admission.Admitted admitted) {
