@@ -56,6 +56,23 @@ class FrameReaderTest {
     }
 
     @Test
+    void aGatewaySkipsLargeFramesAndReadsOn() throws Exception {
+        for (int step : new int[] {1, 7, 100_000}) {
+            List<Long> seen = new ArrayList<>();
+            FrameReader reader =
+                    new FrameReader(1_000, bytes -> seen.add(Frame.of(bytes).head().correlation()));
+            reader.skipLarger((correlation, bytes) -> seen.add(-correlation));
+            ByteBuf all =
+                    Unpooled.wrappedBuffer(
+                            frame(980, 1), frame(981, 2), frame(5_000, 3), frame(0, 4));
+            while (all.isReadable()) {
+                reader.read(all.readSlice(Math.min(step, all.readableBytes())));
+            }
+            assertThat(seen).containsExactly(1L, -2L, -3L, 4L);
+        }
+    }
+
+    @Test
     void aFlippedBitIsNoticed() {
         byte[] bytes = frame(0, 7);
         for (int i = 4; i < bytes.length; i++) {
