@@ -6,6 +6,7 @@ import io.hadron.gateway.openapi.OpenApi;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Route;
 import io.hadron.gateway.route.Router;
+import io.hadron.gateway.session.SessionRoutes;
 import io.hadron.server.gateway.GatewayHost;
 import io.hadron.server.gateway.HttpExchange;
 import io.hadron.server.gateway.HttpGateway;
@@ -35,6 +36,7 @@ public final class Gateway implements HttpGateway {
         MemoryBudget budget = host.memory();
         Callers callers = closing(new Callers(host));
         List<Route> routes = new ArrayList<>(AdminRoutes.routes());
+        routes.addAll(new SessionRoutes(host, callers).routes());
 
         Router.Pages pages = _ -> Answer.bytes("text/plain", new byte[0]).status(404);
         routes.add(OpenApi.route(routes));

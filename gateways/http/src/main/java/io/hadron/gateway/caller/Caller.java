@@ -20,6 +20,10 @@ public final class Caller implements AutoCloseable {
         return pooled.caller();
     }
 
+    public boolean isAnonymous() {
+        return pooled.isAnonymous();
+    }
+
     /** Other requests share the client, so never close it, and never block in its callbacks. */
     public HadronClient client() {
         return pooled.client();

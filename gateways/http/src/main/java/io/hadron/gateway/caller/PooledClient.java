@@ -44,6 +44,10 @@ final class PooledClient {
         return grant.caller();
     }
 
+    boolean isAnonymous() {
+        return grant.isAnonymous();
+    }
+
     HadronClient client() {
         return client;
     }
