@@ -2,6 +2,7 @@ package io.hadron.bench;
 
 import io.hadron.bench.compare.AccessCommand;
 import io.hadron.bench.compare.CompareCommand;
+import io.hadron.bench.compare.HttpCommand;
 import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.feature.IdsCommand;
 import io.hadron.bench.feature.KeysCommand;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Command;
             TopicsCommand.class,
             CompareCommand.class,
             AccessCommand.class,
+            HttpCommand.class,
             JmhCommand.class,
             LoadProcessCommand.class,
         })

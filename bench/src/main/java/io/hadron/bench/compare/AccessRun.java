@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings and results of one part of {@code bench access}.
+ * The settings and results of one part of {@code bench access} or {@code bench http}.
  *
  * @param script the script {@code hadron}
  * @param dir the part's own directory

@@ -5,7 +5,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The options for the loads of {@code bench access}. */
+/** The options for the loads of {@code bench access} or {@code bench http}. */
 final class AccessSettings {
     @Option(names = "--pairs", description = "Measured pairs of loads (${DEFAULT-VALUE}).")
     int pairs = 6;
