@@ -92,6 +92,18 @@ final class Walls {
                                             "proto",
                                             "server.certs")),
                             Map.entry("operations", List.of("client", "core", "ddl", "proto")),
+                            // It reaches data only through the client, so that it cannot skip a
+                            // check of rights.
+                            Map.entry(
+                                    "gateway",
+                                    List.of(
+                                            "client",
+                                            "core",
+                                            "ddl",
+                                            "operations",
+                                            "proto",
+                                            "server.config",
+                                            "server.gateway")),
                             Map.entry("outbox", List.of("client", "core", "ddl", "proto")),
                             Map.entry(
                                     "simulation",
@@ -164,6 +176,7 @@ final class Walls {
                                     "com.fasterxml..",
                                     List.of(
                                             "io.hadron.cli..",
+                                            "io.hadron.gateway..",
                                             "io.hadron.operations..",
                                             "io.hadron.bench..")),
                             Map.entry("org.openjdk.jmh..", List.of("io.hadron.bench..")),
@@ -307,7 +320,7 @@ final class Walls {
                 .doNotHaveFullyQualifiedName("io.hadron.server.network.NodePorts")
                 // It dials issuers, not nodes, and trusts only what their documents say.
                 .and()
-                .doNotHaveFullyQualifiedName("io.hadron.server.oidc.KeyDownload")
+                .doNotHaveFullyQualifiedName("io.hadron.server.oidc.IssuerHttp")
                 .should(new SocketCondition())
                 .because("a rule for connections, such as encryption, must reach every port");
     }
@@ -315,7 +328,7 @@ final class Walls {
     static ArchRule operationsStayOffTheirHost() {
         return noClasses()
                 .that()
-                .resideInAPackage("io.hadron.operations..")
+                .resideInAnyPackage("io.hadron.operations..", "io.hadron.gateway..")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
