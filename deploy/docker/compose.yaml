@@ -13,6 +13,8 @@
 # Clients in other containers can not connect to that. For them, and for other machines, set HADRON_ADVERTISED to a name or address of this
 # machine that all clients reach.
 #
+# The console is at http://localhost:7480/ with HADRON_ADMIN_API=on, and at https://localhost:7480/ with secure.yaml.
+#
 # Compose names the volumes after this folder. In a folder of another name, the nodes start with new volumes.
 
 x-node: &node
@@ -23,6 +25,8 @@ x-node: &node
 x-settings: &settings
   HADRON_CLUSTER_SECRET: ${HADRON_CLUSTER_SECRET:?set it to 32 or more random characters; for a cluster that ran without it, see In containers in docs/guide/cluster.md}
   HADRON_CLUSTER_OTHER_SECRET:
+  HADRON_ADMIN_API:
+  HADRON_ADMIN_URL:
   HADRON_LISTEN_ADVERTISED_HOST: ${HADRON_ADVERTISED:-localhost}
 
 services:

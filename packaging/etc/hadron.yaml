@@ -20,7 +20,7 @@ listen:
   # Files from "hadron certs create" or your own authority. The user hadron must be able to read them.
   #tls: {certificate: /etc/hadron/node.pem, key: /etc/hadron/node.key}
 
-# HTTP: /health, /ready and /metrics.
+# HTTP: /health, /ready and /metrics. On loopback, or with security.mode: required, also the console and the API.
 admin:
   host: 127.0.0.1
   port: 7480
