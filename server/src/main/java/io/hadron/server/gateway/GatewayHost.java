@@ -24,4 +24,13 @@ public interface GatewayHost {
     BrokerPorts brokers();
 
     IssuerLogins issuers();
+
+    /** Returns a number that changes with every change of an object. */
+    long schemaVersion();
+
+    /**
+     * Asks for a sample of the metrics every two seconds, for a while. Only a small single node
+     * agrees.
+     */
+    boolean sampleOften();
 }

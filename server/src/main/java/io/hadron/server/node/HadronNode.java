@@ -116,14 +116,16 @@ public final class HadronNode implements AutoCloseable {
         joinOtherNodes(store, session, groups, peers);
         awaitPartitions(identity);
         access.watchAdminToken(identity.self(), controller);
-        parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));
+        var writers = parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));
         InnerPorts brokers = innerPorts(identity.self(), groups);
         groups.member().onCall(new MemberRequests(api, brokers.bound()));
         serve(gate);
         startHousekeeping(storage);
         sampleGroups(identity, peers);
         parts.add(gateway)
-                .open(new NodeGatewayHost(config, version, identity, httpLimits, api, brokers));
+                .open(
+                        new NodeGatewayHost(
+                                config, version, identity, httpLimits, api, brokers, writers));
         reportTroubles(identity, storage, groups, gate);
         warmUp(identity);
     }

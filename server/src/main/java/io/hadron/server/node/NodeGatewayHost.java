@@ -10,6 +10,7 @@ import io.hadron.server.gateway.GatewayHost;
 import io.hadron.server.gateway.IssuerLogins;
 import io.hadron.server.gateway.MemoryBudget;
 import io.hadron.server.oidc.CodeFlow;
+import io.hadron.server.system.SystemWriters;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -20,7 +21,8 @@ record NodeGatewayHost(
         NodeIdentity identity,
         PortLimits limits,
         Api api,
-        InnerPorts brokers)
+        InnerPorts brokers,
+        SystemWriters writers)
         implements GatewayHost {
     @Override
     public int node() {
@@ -50,6 +52,16 @@ record NodeGatewayHost(
     @Override
     public IssuerLogins issuers() {
         return new CodeFlow(this::loginIssuers, config.admin().clientSecret());
+    }
+
+    @Override
+    public long schemaVersion() {
+        return brokers.metadata().get().schemaVersion();
+    }
+
+    @Override
+    public boolean sampleOften() {
+        return writers.sampleOften();
     }
 
     private Map<String, IssuerSpec> loginIssuers() {
