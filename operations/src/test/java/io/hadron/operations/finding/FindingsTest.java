@@ -1,0 +1,192 @@
+package io.hadron.operations.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.Event;
+import io.hadron.client.Fault;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.Outcome;
+import io.hadron.client.admin.Admin;
+import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.SecurityStatus;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.LocalCall;
+import io.hadron.operations.finding.Finding.Kind;
+import io.hadron.operations.group.GroupOperations;
+import io.hadron.proto.ErrorCode;
+import io.hadron.testkit.LocalHadron;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class FindingsTest {
+    private record Caller(HadronClient client, Duration timeout, ZoneId zone) implements Call {
+        @Override
+        public void say(String text) {}
+    }
+
+    private static List<String> brief(List<Finding> found) {
+        return Findings.ranked(found).stream()
+                .map(one -> one.kind().word() + " " + one.object() + (one.critical() ? "!" : ""))
+                .toList();
+    }
+
+    private static ClusterStatus.Node node(String id, String state, String space) {
+        return new ClusterStatus.Node(
+                id,
+                "",
+                "",
+                state,
+                "active",
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                "",
+                "",
+                0,
+                new ClusterStatus.Details("", "", 0, 0, Map.of("space", space)));
+    }
+
+    @Test
+    void nodesAndReplicasComeWorstFirst() {
+        var trouble =
+                new ClusterStatus.Trouble(
+                        "SPC shop/orders/0", "under-replicated", "1", 1, List.of(), List.of("3"));
+        var status =
+                new ClusterStatus(
+                        "",
+                        1,
+                        true,
+                        "1",
+                        List.of(),
+                        new ClusterStatus.Groups(2, 0, 1, 0, List.of(trouble)),
+                        List.of(
+                                node("1", "up", "low"),
+                                node("2", "up", "full"),
+                                node("3", "down", "")));
+        assertThat(brief(ClusterFindings.of(status)))
+                .containsExactly(
+                        "node-down Node/3!",
+                        "low-disk Node/2!",
+                        "lost-replicas Stream/shop/orders",
+                        "low-disk Node/1");
+    }
+
+    @Test
+    void onlyTheWarningsAboutCertificatesCount() {
+        var warnings =
+                Stream.of(
+                                "listen.tls is not set: no",
+                                "admin.tls: the certificate in a.pem expires")
+                        .map(text -> new SecurityStatus.Warning(text, ""))
+                        .toList();
+        var nodes =
+                List.of(
+                        new SecurityStatus.Node("1", "open", "", true, warnings, List.of(), 0),
+                        new SecurityStatus.Node(
+                                "2", "open", "no answer", true, List.of(), List.of(), 0));
+        assertThat(
+                        brief(
+                                ClusterFindings.of(
+                                        new SecurityStatus(
+                                                true, false, nodes, false, List.of(), 0))))
+                .containsExactly("cannot-check Node/2", "expiring-certificate Node/1");
+    }
+
+    @Test
+    void aKeyAndATransactionBecomeFindingsWithTime() {
+        try (LocalCall call = LocalCall.start()) {
+            LocalHadron hadron = call.client().patience(Duration.ofMillis(100));
+            hadron.applyYaml(
+                    "{kind: Group, metadata: {name: keyed}, spec: {stream: dead, ordering: key}}");
+            hadron.publish("dead", Event.record("k for offset 99", "a"));
+            long second = hadron.publish("dead", Event.record("k for offset 99", "b")).offset();
+            var _ =
+                    hadron.subscription("dead")
+                            .group("keyed")
+                            .handle(_ -> Outcome.retryLater(Duration.ofHours(1)));
+            hadron.begin(Duration.ofMinutes(5)).publish("dead", LocalCall.record("open"));
+            while (hadron.admin().transactions().transactions().isEmpty()
+                    || hadron.admin().group("keyed").partitions().getFirst().counts().waiting()
+                            == 0) {
+                hadron.settle();
+            }
+            assertThat(FlowFindings.ofGroups(hadron.admin().groups(""), hadron.now())).isEmpty();
+            assertThat(ClusterFindings.of(hadron.admin().transactions())).isEmpty();
+
+            hadron.advance(Duration.ofSeconds(31));
+            assertThat(brief(FlowFindings.ofGroups(hadron.admin().groups(""), hadron.now())))
+                    .containsExactly("blocked-key Group/default/keyed");
+            assertThat(ClusterFindings.of(hadron.admin().transactions()))
+                    .extracting(Finding::kind)
+                    .containsExactly(Kind.OLD_TRANSACTION);
+            assertThat(
+                            GroupOperations.explain(
+                                            call, "default/keyed", "default/dead", 0, second)
+                                    .path("blockedBy")
+                                    .asLong())
+                    .isEqualTo(second - 1);
+            assertThat(
+                            GroupOperations.explain(
+                                            call, "default/keyed", "default/dead", 0, second + 1)
+                                    .path("transaction")
+                                    .asText())
+                    .isEqualTo(hadron.admin().transactions().transactions().getFirst().id());
+        }
+    }
+
+    @Test
+    void aClusterThatCannotBeAskedIsNotFine() {
+        HadronClient broken =
+                (HadronClient)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {HadronClient.class, Admin.class},
+                                (self, method, _) -> {
+                                    if (method.getName().equals("admin")) {
+                                        return self;
+                                    }
+                                    throw HadronException.of(
+                                            Fault.of(ErrorCode.UNAVAILABLE, "no leader"));
+                                });
+        assertThat(
+                        new Findings()
+                                .check(new Caller(broken, Duration.ZERO, ZoneOffset.UTC), "")
+                                .json())
+                .extracting(Finding::kind)
+                .hasSize(6)
+                .containsOnly(Kind.CANNOT_CHECK);
+    }
+
+    @Test
+    void aCheckThatHangsEndsAtTheDeadline() {
+        Supplier<Object> check =
+                Deadline.after(Duration.ofMillis(1)).begin(new CompletableFuture<>()::join);
+        assertThatThrownBy(check::get).hasMessageContaining("not answered in time");
+        assertThatThrownBy(check::get).hasMessageContaining("not answered in time");
+    }
+
+    @Test
+    void aLongListCountsItsRest() {
+        List<Finding> shown =
+                Findings.ranked(Collections.nCopies(60, Kind.NO_WORKER.at("Pipeline/a/b", "")));
+        assertThat(shown).hasSize(51);
+        assertThat(shown.getLast().text()).contains("10 more findings");
+    }
+}
