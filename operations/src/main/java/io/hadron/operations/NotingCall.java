@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A call that keeps the messages of an operation, for a {@link Report}. Thread-safe. */
 public final class NotingCall implements Call {
-    private static final int MOST_NOTES = 20;
+    public static final int MOST_NOTES = 20;
 
     private final Call call;
     private final List<String> notes = new ArrayList<>();

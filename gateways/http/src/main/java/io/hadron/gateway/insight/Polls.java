@@ -1,0 +1,128 @@
+package io.hadron.gateway.insight;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.client.admin.CallerDescription;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Request;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.NotingCall;
+import io.hadron.operations.Report;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Shares answers between callers with equal roles, so that many consoles cost as much as one.
+ * Thread-safe.
+ */
+public final class Polls {
+    private static final long MOST_BYTES = 8 << 20;
+
+    /** A smaller list is cheap, so it always shows the caller's latest change. */
+    private static final int LARGE_BYTES = 32 << 10;
+
+    private static final Duration OBJECTS = Duration.ofMinutes(1);
+    private static final Duration FIGURES = Duration.ofSeconds(2);
+    private static final Duration SUMMARY = Duration.ofSeconds(1);
+
+    private final Recent<SharedAnswer> answers = new Recent<>(MOST_BYTES, SharedAnswer::bytes);
+    private final LongSupplier schemaVersion;
+
+    public Polls(LongSupplier schemaVersion) {
+        this.schemaVersion = schemaVersion;
+    }
+
+    /** Answers with a list that changes only with the schema. */
+    public Answer objects(Request request, Function<Call, Report<?>> list)
+            throws InterruptedException {
+        return answer(request, list, Duration.ZERO, OBJECTS);
+    }
+
+    /** Answers with a list of figures. */
+    public Answer figures(Request request, Function<Call, Report<?>> list)
+            throws InterruptedException {
+        return answer(request, list, Duration.ZERO, FIGURES);
+    }
+
+    /** Answers with a result that is costly whatever its size. */
+    Answer summary(Request request, Function<Call, Report<?>> question)
+            throws InterruptedException {
+        return answer(request, question, SUMMARY, SUMMARY);
+    }
+
+    private Answer answer(
+            Request request, Function<Call, Report<?>> question, Duration ifSmall, Duration ifLarge)
+            throws InterruptedException {
+        SharedAnswer.Built built =
+                answers.get(keyOf(request), () -> new SharedAnswer(System::nanoTime))
+                        .get(
+                                schemaVersion.getAsLong(),
+                                () -> {
+                                    Report<byte[]> report = ask(request, question);
+                                    return report.json().length < LARGE_BYTES
+                                            ? new SharedAnswer.Built(report, "", ifSmall)
+                                            : new SharedAnswer.Built(
+                                                    report,
+                                                    '"' + digest(report.json()) + '"',
+                                                    ifLarge);
+                                });
+        answers.trim();
+        built.report().notes().forEach(request::say);
+        Answer answer = Answer.bytes("application/json", built.report().json());
+        FailureKind shortfall = built.report().shortfall();
+        if (shortfall != null) {
+            return answer.header("Hadron-Shortfall", shortfall.name());
+        }
+        if (built.tag().isEmpty()) {
+            return answer;
+        }
+        boolean unchanged = String.valueOf(request.header("If-None-Match")).contains(built.tag());
+        return (unchanged ? Answer.bytes("application/json", new byte[0]).status(304) : answer)
+                .header("ETag", built.tag())
+                .header("Cache-Control", "private, no-cache");
+    }
+
+    /** Names a question together with the rights that its caller has now. */
+    static String keyOf(Request request) {
+        CallerDescription caller = request.admin().access().whoAmI();
+        return digest(
+                (request.exchange().target() + " " + caller.roles() + caller.documents())
+                        .getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static Report<byte[]> ask(Request request, Function<Call, Report<?>> question) {
+        NotingCall call = new NotingCall(request);
+        Report<?> report = question.apply(call);
+        JsonNode json =
+                report.json() instanceof List<?> rows
+                        ? Json.array().addAll(rows.stream().map(JsonNode.class::cast).toList())
+                        : (JsonNode) report.json();
+        List<String> notes =
+                Stream.concat(call.notes().stream(), report.notes().stream())
+                        .limit(NotingCall.MOST_NOTES)
+                        .map(note ->
+                                note.replace(request.caller().id() + " lacks", "the caller lacks"))
+                        .toList();
+        return new Report<>(
+                (Json.compact(json) + "\n").getBytes(StandardCharsets.UTF_8),
+                notes,
+                report.shortfall(),
+                null);
+    }
+
+    private static String digest(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
