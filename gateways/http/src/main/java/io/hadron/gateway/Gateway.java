@@ -2,6 +2,8 @@ package io.hadron.gateway;
 
 import io.hadron.gateway.admin.AdminRoutes;
 import io.hadron.gateway.caller.Callers;
+import io.hadron.gateway.insight.InsightRoutes;
+import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.openapi.OpenApi;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Route;
@@ -35,7 +37,9 @@ public final class Gateway implements HttpGateway {
     private Gateway(GatewayHost host) {
         MemoryBudget budget = host.memory();
         Callers callers = closing(new Callers(host));
-        List<Route> routes = new ArrayList<>(AdminRoutes.routes());
+        Polls polls = new Polls(host::schemaVersion);
+        List<Route> routes = new ArrayList<>(AdminRoutes.routes(polls));
+        routes.addAll(new InsightRoutes(host, polls).routes());
         routes.addAll(new SessionRoutes(host, callers).routes());
 
         Router.Pages pages = _ -> Answer.bytes("text/plain", new byte[0]).status(404);

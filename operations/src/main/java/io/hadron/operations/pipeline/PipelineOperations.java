@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.Report;
 import java.util.List;
 import java.util.function.Consumer;
@@ -85,6 +87,27 @@ public final class PipelineOperations {
     /** Counts the instances that are parked at a stage by their reasons; empty = at any stage. */
     public static ObjectNode failures(Call call, String name, String stage) {
         return new InstanceSearch(call, name).failures(stage);
+    }
+
+    /** Returns the instance of a record in each pipeline of its stream, or the state NONE. */
+    public static List<ObjectNode> instancesOf(Call call, ObjectRef stream, String id) {
+        var _ = call.admin().metadata(List.of(stream.namespace() + "/" + stream.name()));
+        return call.admin().get("Pipeline", stream.namespace(), "").stream()
+                .filter(object ->
+                        RenderedYaml.read(object.yaml())
+                                .at("/spec/input")
+                                .asText()
+                                .equals(stream.name()))
+                .map(object -> rowOrNone(call, stream.namespace() + "/" + object.ref().name(), id))
+                .toList();
+    }
+
+    private static ObjectNode rowOrNone(Call call, String name, String id) {
+        try {
+            return InstanceJson.row(name, call.admin().pipelines().instance(name, id));
+        } catch (HadronException.NotFound e) {
+            return about(name).put("state", "NONE");
+        }
     }
 
     /** Returns an instance with its stages and its timeline. */

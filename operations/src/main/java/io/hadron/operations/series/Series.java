@@ -15,9 +15,7 @@ import io.hadron.operations.Report;
 import java.time.Duration;
 import java.time.Instant;
 
-/**
- * The chart of one subject. It keeps its points, so each sample is read once. One thread at a time.
- */
+/** The chart of one subject. It keeps its points, so each sample is read once. Thread-safe. */
 public final class Series {
     private static final String METRICS = SystemStreams.METRICS.toString();
     private static final long MOST_POINTS = 450;
@@ -29,6 +27,7 @@ public final class Series {
     private final Subject subject;
     private final Points points;
     private long next;
+    private volatile long heapBytes;
 
     public Series(Subject subject, long stepMs) {
         this.subject = subject;
@@ -45,7 +44,7 @@ public final class Series {
      * Reads the new samples, and returns the points. After five seconds the report falls short, and
      * the next call goes on.
      */
-    public Report<ObjectNode> update(Call call, Instant from) {
+    public synchronized Report<ObjectNode> update(Call call, Instant from) {
         PartitionOffsets offsets =
                 Deadline.after(PATIENCE)
                         .begin(() -> {
@@ -59,6 +58,7 @@ public final class Series {
         if (next < offsets.committedEnd()) {
             read(call, offsets.committedEnd());
         }
+        heapBytes = CELL_BYTES * points.cells();
         boolean partial = next < offsets.committedEnd();
         return Report.of(points.json(from.toEpochMilli(), System.currentTimeMillis()))
                 .withNoteIf(partial, "The newest samples are not read yet; ask again.")
@@ -67,7 +67,7 @@ public final class Series {
 
     /** Estimates the heap that the points take. */
     public long heapBytes() {
-        return CELL_BYTES * points.cells();
+        return heapBytes;
     }
 
     private void read(Call call, long end) {

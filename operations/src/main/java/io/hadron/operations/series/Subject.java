@@ -83,10 +83,6 @@ public final class Subject {
         };
     }
 
-    public String name() {
-        return name;
-    }
-
     List<Measure> measures() {
         return measures;
     }

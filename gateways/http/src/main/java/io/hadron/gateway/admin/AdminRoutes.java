@@ -1,5 +1,6 @@
 package io.hadron.gateway.admin;
 
+import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.route.Route;
 import java.util.List;
 import java.util.stream.Stream;
@@ -8,15 +9,15 @@ import java.util.stream.Stream;
 public final class AdminRoutes {
     private AdminRoutes() {}
 
-    public static List<Route> routes() {
+    public static List<Route> routes(Polls polls) {
         return Stream.of(
                         ClusterRoutes.routes(),
                         NodeRoutes.routes(),
-                        ObjectRoutes.routes(),
+                        ObjectRoutes.routes(polls),
                         DocumentRoutes.routes(),
-                        GroupRoutes.routes(),
+                        GroupRoutes.routes(polls),
                         TransactionRoutes.routes(),
-                        PipelineRoutes.routes(),
+                        PipelineRoutes.routes(polls),
                         AccessRoutes.routes())
                 .flatMap(List::stream)
                 .toList();

@@ -4,11 +4,13 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Names;
+import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Call;
+import io.hadron.operations.ObjectNames;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.group.GroupOperations;
@@ -40,15 +42,18 @@ final class GroupRoutes {
     private static final Param<MatchResult> MESSAGE =
             Param.of("message", "PARTITION/OFFSET, such as 0/42.", GroupRoutes::place).required();
 
+    private static final Param<String> STREAM =
+            Param.text("stream", "Only the groups of this stream, such as shop/orders.");
+
     private GroupRoutes() {}
 
-    static List<Route> routes() {
+    static List<Route> routes(Polls polls) {
         return List.of(
                 Route.get("/groups", "List consumer groups.")
                         .command("group list")
-                        .params(Param.NAMESPACE)
+                        .params(Param.NAMESPACE, STREAM)
                         .listing()
-                        .handle(GroupRoutes::list),
+                        .handle(request -> polls.figures(request, _ -> list(request))),
                 Route.get(GROUP, "Show a group, partition by partition.")
                         .command("group describe")
                         .listing()
@@ -68,6 +73,9 @@ final class GroupRoutes {
                 Route.post(GROUP + "/resume", "Resume deliveries after a pause.")
                         .command("group resume")
                         .handle(ofGroup(GroupOperations::resume)),
+                Route.get(GROUP + "/seek", "Tell the lag that a seek would leave.")
+                        .params(TO, ONLY)
+                        .handle(GroupRoutes::previewSeek),
                 Route.post(GROUP + "/seek", "Move a group to another position.")
                         .command("group seek")
                         .params(TO, ONLY, DROP_DELAYED)
@@ -86,8 +94,14 @@ final class GroupRoutes {
         return request -> Answer.report(operation.apply(request, request.group()));
     }
 
-    private static Answer list(Request request) {
-        return Answer.report(GroupOperations.list(request, request.get(Param.NAMESPACE)));
+    private static Report<?> list(Request request) {
+        String stream = request.find(STREAM);
+        String namespace = request.get(Param.NAMESPACE);
+        ObjectNames names =
+                namespace.isEmpty() ? request.names() : new ObjectNames(() -> namespace, namespace);
+        return stream == null
+                ? GroupOperations.list(request, namespace)
+                : GroupOperations.listOf(request, names.ref("Stream", stream));
     }
 
     private static Answer delayed(Request request) {
@@ -104,6 +118,12 @@ final class GroupRoutes {
                         stream,
                         request.get(PARTITION),
                         request.get(OFFSET)));
+    }
+
+    private static Answer previewSeek(Request request) {
+        StartAt start = Starts.parse(request, TO.name(), request.get(TO));
+        return Answer.report(
+                GroupOperations.previewSeek(request, request.group(), start, request.find(ONLY)));
     }
 
     private static Answer seek(Request request) {

@@ -3,6 +3,7 @@ package io.hadron.gateway.admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Dedupe;
+import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
@@ -10,6 +11,7 @@ import io.hadron.gateway.route.Route;
 import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
 import io.hadron.operations.schema.ChangeOperations;
 import io.hadron.operations.schema.NewStream;
 import io.hadron.operations.schema.ObjectJson;
@@ -50,12 +52,12 @@ final class ObjectRoutes {
 
     private ObjectRoutes() {}
 
-    static List<Route> routes() {
+    static List<Route> routes(Polls polls) {
         return List.of(
                 reading("/objects", "List objects.")
                         .command("get")
                         .params(KIND, Param.NAMESPACE)
-                        .handle(request -> list(request, request.get(KIND))),
+                        .handle(request -> list(polls, request, request.get(KIND))),
                 reading("/objects/{kind}/{namespace}/{name}", "Show an object and its state.")
                         .command("describe")
                         .handle(request -> describe(request, request.path("namespace") + "/")),
@@ -65,7 +67,7 @@ final class ObjectRoutes {
                 reading("/streams", "List streams.")
                         .command("stream list")
                         .params(Param.NAMESPACE)
-                        .handle(request -> list(request, "Stream")),
+                        .handle(request -> list(polls, request, "Stream")),
                 Route.put("/streams/{namespace}/{name}", "Create a stream; never change one.")
                         .command("stream create")
                         .params(PARTITIONS, REPLICAS, RETENTION, OUT_TABLE, DRY_RUN, OUTPUT)
@@ -81,17 +83,20 @@ final class ObjectRoutes {
         return Route.get(path, summary).params(OUTPUT).alsoAnswers(YAML).listing();
     }
 
-    private static Answer list(Request request, String kind) {
-        List<ObjectInfo> objects =
-                ObjectOperations.list(
-                        request,
-                        kind.isEmpty() ? "" : ObjectNames.kind(kind),
-                        request.get(Param.NAMESPACE));
+    private static Answer list(Polls polls, Request request, String word)
+            throws InterruptedException {
+        String kind = word.isEmpty() ? "" : ObjectNames.kind(word);
+        String namespace = request.get(Param.NAMESPACE);
         if (wantsYaml(request)) {
-            return yaml(ObjectOperations.documents(objects));
+            return yaml(
+                    ObjectOperations.documents(ObjectOperations.list(request, kind, namespace)));
         }
+        return polls.objects(request, call -> rows(ObjectOperations.list(call, kind, namespace)));
+    }
+
+    private static Report<?> rows(List<ObjectInfo> objects) {
         // As text, a row takes a fraction of the memory of its tree.
-        return Answer.json(
+        return Report.of(
                 objects.stream().map(ObjectJson::of).map(Json::compact).map(Json::raw).toList());
     }
 

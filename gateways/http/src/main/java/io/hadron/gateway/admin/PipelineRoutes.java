@@ -2,6 +2,7 @@ package io.hadron.gateway.admin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.InstanceFilter;
+import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
@@ -28,6 +29,10 @@ final class PipelineRoutes {
     private static final Param<String> STAGE =
             Param.text("stage", "Only instances at this stage.").orElse("");
     private static final Param<String> KEY = Param.text("key", "Only instances of this key.");
+    private static final Param<String> REASON =
+            Param.text("reason", "Only instances whose failure has exactly this text.");
+    private static final Param<Boolean> NEWEST =
+            Param.flag("newest", "The newest of all partitions first.");
     private static final Param<Integer> LIMIT =
             Param.integer("limit", 1, 10_000, "At most this many.")
                     .orElse(Integer.toString(InstanceFilter.ALL.limit()));
@@ -38,19 +43,19 @@ final class PipelineRoutes {
 
     private PipelineRoutes() {}
 
-    static List<Route> routes() {
+    static List<Route> routes(Polls polls) {
         return List.of(
                 Route.get("/pipelines", "List pipelines, with the figures of each stage.")
                         .command("pipeline list")
                         .params(Param.NAMESPACE)
                         .listing()
-                        .handle(PipelineRoutes::list),
+                        .handle(request -> polls.figures(request, _ -> list(request))),
                 Route.get(PIPELINE, "Show a pipeline, with the figures of each stage.")
                         .command("pipeline list")
                         .handle(PipelineRoutes::describe),
                 Route.get(PIPELINE + "/instances", "List open instances, and kept ended ones.")
                         .command("pipeline instances")
-                        .params(PARKED, OPEN, STAGE, KEY, LIMIT)
+                        .params(PARKED, OPEN, STAGE, KEY, REASON, NEWEST, LIMIT)
                         .listing()
                         .handle(PipelineRoutes::instances),
                 Route.get(
@@ -60,11 +65,11 @@ final class PipelineRoutes {
                         .handle(PipelineRoutes::show),
                 Route.post(PIPELINE + "/retry", "Give parked stages all their attempts again.")
                         .command("pipeline retry")
-                        .params(INSTANCE.repeated(), PARKED, STAGE)
+                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON)
                         .handle(PipelineRoutes::retry),
                 Route.post(PIPELINE + "/cancel", "End open instances. Their outputs stay.")
                         .command("pipeline cancel")
-                        .params(INSTANCE.repeated(), PARKED, STAGE)
+                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON)
                         .handle(PipelineRoutes::cancel),
                 Route.post(PIPELINE + "/rerun", "Run an ended instance again.")
                         .command("pipeline rerun")
@@ -82,8 +87,8 @@ final class PipelineRoutes {
         return request -> Answer.json(operation.apply(request, request.pipeline()));
     }
 
-    private static Answer list(Request request) {
-        return Answer.report(PipelineOperations.list(request, request.get(Param.NAMESPACE)));
+    private static Report<?> list(Request request) {
+        return PipelineOperations.list(request, request.get(Param.NAMESPACE));
     }
 
     private static Answer describe(Request request) {
@@ -103,7 +108,13 @@ final class PipelineRoutes {
                         request.get(STAGE),
                         request.find(KEY),
                         limit);
-        return Answer.report(PipelineOperations.instances(request, request.pipeline(), filter));
+        return Answer.report(
+                PipelineOperations.instances(
+                        request,
+                        request.pipeline(),
+                        filter,
+                        request.get(NEWEST),
+                        request.find(REASON)));
     }
 
     private static Answer show(Request request) {
@@ -131,13 +142,15 @@ final class PipelineRoutes {
         List<String> ids = request.all(INSTANCE);
         boolean parked = request.get(PARKED);
         String stage = request.get(STAGE);
-        if (parked != ids.isEmpty() || (!parked && !stage.isEmpty())) {
+        if (parked != ids.isEmpty() || (!parked && (!stage.isEmpty() || request.has(REASON)))) {
             throw OperationFailure.usage(
                     "give either instance, or parked=true with its filters",
                     "GET /api/v1/pipelines/"
                             + request.pipeline()
                             + "/instances?parked=true lists the instances.");
         }
-        return parked ? new InstanceChoice.Parked(stage) : new InstanceChoice.Named(ids);
+        return parked
+                ? InstanceChoice.parked(stage, request.find(REASON))
+                : new InstanceChoice.Named(ids);
     }
 }
