@@ -1,0 +1,32 @@
+import { get } from './api.js';
+import { Store, useStore } from './store.js';
+
+/**
+ * @typedef {object} Session the answer of GET /session
+ * @property {string | null} caller null until the user has signed in; then most other fields are absent
+ * @property {'open' | 'mixed' | 'required'} mode
+ * @property {string[]} issuers
+ * @property {string[]} roles
+ * @property {import('./rights.js').Rights} rights
+ * @property {string | null} expires
+ * @property {number} node
+ * @property {string} version
+ */
+
+export const session = new Store(/** @type {Session | undefined} */ (undefined));
+
+/** The reason why a sign-in at an issuer has failed. The node tells it only once. */
+export const loginError = new Store(/** @type {{message: string, advice: string} | null} */ (null));
+
+/** Pages are shown only after the session has loaded. */
+export function useSession() {
+  return /** @type {Session} */ (useStore(session));
+}
+
+/** @param {AbortSignal} signal */
+export async function loadSession(signal) {
+  const { loginError: failure, ...answer } = await get('/session', {}, signal);
+  if (failure) loginError.set(failure);
+  if (JSON.stringify(answer) !== JSON.stringify(session.value)) session.set(answer);
+  return answer;
+}
