@@ -1,0 +1,80 @@
+// The address after `#` holds the page, its filters and its selection.
+import { queryString } from './query.js';
+import { Store, useStore } from './store.js';
+
+/** @import { Query } from './query.js' */
+
+const LISTS = new Map([['Stream', 'streams'], ['Group', 'groups'], ['Pipeline', 'pipelines']]);
+
+export const address = new Store(readAddress());
+addEventListener('hashchange', () => address.set(readAddress()));
+
+function readAddress() {
+  const [path, ...query] = location.hash.slice(1).split('?');
+  return { path: path || '/', params: new URLSearchParams(query.join('?')) };
+}
+
+/**
+ * Returns the link to a page, in the chosen namespace.
+ * @param {string} path
+ * @param {Query} [query]
+ */
+export function href(path, query) {
+  return `#${path}${queryString({ ns: address.value.params.get('ns'), ...query })}`;
+}
+
+/** @param {Query} changes parameters to change in the present address; null removes one */
+export function hrefWith(changes) {
+  return href(address.value.path, { ...Object.fromEntries(address.value.params), ...changes });
+}
+
+/** @param {string} path @param {Query} [query] */
+export function go(path, query) {
+  location.hash = href(path, query);
+}
+
+/**
+ * @param {Query} changes
+ * @param {{push?: boolean}} [options] with `push`, the Back button undoes the change
+ */
+export function setParams(changes, { push = false } = {}) {
+  history[push ? 'pushState' : 'replaceState'](null, '', hrefWith(changes));
+  address.set(readAddress());
+}
+
+/**
+ * @param {string} name
+ * @returns {[string, (value: string | null) => void]}
+ */
+export function useParam(name, fallback = '') {
+  const { params } = useStore(address);
+  return [params.get(name) ?? fallback, (value) => setParams({ [name]: value === fallback ? null : value })];
+}
+
+/** Returns the namespace of the sidebar's switch; '' = all. */
+export function useNamespace() {
+  return useParam('ns')[0];
+}
+
+/** @param {string} chosen @param {string} namespace */
+export function inNamespace(chosen, namespace) {
+  return chosen ? namespace === chosen : namespace !== '_hadron';
+}
+
+/**
+ * Returns the link to an object's page, or to its document if the kind has no page.
+ * @param {string} kind
+ * @param {string} name `NAMESPACE/NAME`, or an id
+ * @param {Query} [query]
+ */
+export function objectHref(kind, name, query) {
+  const list = LISTS.get(kind);
+  if (list) return href(`/${list}/${name.split('/').map(encodeURIComponent).join('/')}`, query);
+  switch (kind) {
+    case 'Cluster': return href('/nodes', query);
+    case 'Node': return href('/nodes', { node: name, ...query });
+    case 'Transaction': return href('/transactions', { id: name, ...query });
+    case 'Namespace': return href('/streams', { ns: name, ...query });
+    default: return href('/documents', { object: `${kind}/${name}`, ...query });
+  }
+}
