@@ -1,0 +1,76 @@
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import { html } from './html.js';
+import { useReport } from './notes.js';
+import { href, objectHref, useNamespace } from './router.js';
+import { Notice } from './state.js';
+import { Text } from './text.js';
+
+/**
+ * @typedef {{severity: string, kind: string, object: string, text: string, advice: string,
+ *   stage?: string}} Finding
+ * @typedef {{data?: {json: Finding[], notes: string[]}, error?: import('./api.js').ApiError}} Report
+ */
+
+// The node sums up the rest of too many findings as one about the cluster.
+const LISTS = new Map([
+  ['lag-without-members', '/groups'],
+  ['blocked-key', '/groups'],
+  ['dead-letters', '/dlq'],
+  ['parked-stage', '/pipelines'],
+  ['no-worker', '/pipelines'],
+  ['old-transaction', '/transactions'],
+]);
+
+const Context = createContext(/** @type {Report} */ ({}));
+
+/**
+ * One poll serves the sidebar and the page.
+ * @param {{children: import('./html.js').Children}} props
+ */
+export function FindingsProvider({ children }) {
+  const report = useReport('/findings', { namespace: useNamespace() });
+  return html`<${Context.Provider} value=${report}>${children}<//>`;
+}
+
+/** Returns the findings of the chosen namespace, worst first. */
+export function useFindings() {
+  const { data, error } = useContext(Context);
+  return { findings: data?.json, notes: data?.notes ?? [], error };
+}
+
+/** @param {Finding} finding */
+export function toneOf({ severity }) {
+  return severity === 'critical' ? 'bad' : 'warning';
+}
+
+/**
+ * Returns the page on which a finding can be understood and mended.
+ * @param {Finding} finding
+ */
+export function remedyOf({ kind, object, stage }) {
+  const [type, ...parts] = object.split('/');
+  const name = parts.join('/');
+  if (type === 'Cluster') {
+    return { label: LISTS.has(kind) ? 'Show all' : 'Show nodes', href: href(LISTS.get(kind) ?? '/nodes') };
+  }
+  switch (kind) {
+    case 'dead-letters':
+      return { label: 'Show letters', href: href(`/dlq/${name}`, { pipeline: type === 'Pipeline' }) };
+    case 'parked-stage':
+      return { label: 'Show parked', href: objectHref(type, name, { stage, state: 'parked' }) };
+    case 'lost-replicas':
+      return { label: 'Show nodes', href: href('/nodes') };
+    default:
+      return { label: `Open ${type.toLowerCase()}`, href: objectHref(type, name, { stage }) };
+  }
+}
+
+/** @param {{object: string}} props such as `Stream/shop/orders` */
+export function Findings({ object }) {
+  const { findings = [] } = useFindings();
+  return findings.filter((finding) => finding.object === object).map((finding) => html`
+    <${Notice} tone=${toneOf(finding)} title=${html`<${Text} value=${finding.text} />`}>
+      <${Text} value=${finding.advice} />
+    <//>`);
+}
