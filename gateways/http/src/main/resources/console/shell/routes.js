@@ -1,0 +1,72 @@
+/**
+ * @typedef {() => Promise<{default: import('preact').FunctionComponent<any>}>} Loader
+ * @typedef {{path: string, title: string, icon: string, heading?: string}} Section
+ */
+
+/** @type {Section[]} */
+export const SECTIONS = [
+  { path: '/', title: 'Overview', icon: 'activity' },
+  { path: '/streams', title: 'Streams', icon: 'layers', heading: 'Messages' },
+  { path: '/groups', title: 'Groups', icon: 'users' },
+  { path: '/dlq', title: 'Dead letters', icon: 'mail-warning' },
+  { path: '/topics', title: 'Topics', icon: 'radio' },
+  { path: '/pipelines', title: 'Pipelines', icon: 'workflow', heading: 'Work' },
+  { path: '/transactions', title: 'Transactions', icon: 'arrow-left-right' },
+  { path: '/nodes', title: 'Nodes', icon: 'server', heading: 'Cluster' },
+  { path: '/documents', title: 'Documents', icon: 'file-text' },
+  { path: '/access', title: 'Access', icon: 'shield' },
+];
+
+/** @type {Record<string, Loader>} the variables of a path become the page's properties */
+const PAGES = {
+  '/': () => import('../pages/overview/overview.js'),
+  '/find': () => import('../pages/find/find.js'),
+  '/streams': () => import('../pages/streams/list.js'),
+  '/streams/:namespace/:name': () => import('../pages/streams/stream.js'),
+  '/groups': () => import('../pages/groups/list.js'),
+  '/groups/:namespace/:name': () => import('../pages/groups/group.js'),
+  '/dlq': () => import('../pages/dlq/list.js'),
+  '/dlq/:namespace/:name': () => import('../pages/dlq/letters.js'),
+  '/topics': () => import('../pages/topics/topics.js'),
+  '/pipelines': () => import('../pages/pipelines/list.js'),
+  '/pipelines/:namespace/:name': () => import('../pages/pipelines/pipeline.js'),
+  '/pipelines/:namespace/:name/:partition/:offset': () => import('../pages/pipelines/instance.js'),
+  '/transactions': () => import('../pages/transactions/transactions.js'),
+  '/nodes': () => import('../pages/nodes/nodes.js'),
+  '/documents': () => import('../pages/documents/documents.js'),
+  '/access': () => import('../pages/access/access.js'),
+};
+
+/**
+ * Only plain names match, so a forged link cannot smuggle anything into a request or a copied command.
+ * @param {string} path
+ */
+export function findPage(path) {
+  for (const [pattern, load] of Object.entries(PAGES)) {
+    const match = new RegExp(`^${pattern.replace(/:(\w+)/g, '(?<$1>\\w[\\w.-]*)')}/?$`).exec(path);
+    if (match) return { load, props: { ...match.groups } };
+  }
+  return undefined;
+}
+
+/** @param {string} link a path, or a link with `#` and a query */
+export function sectionOf(link) {
+  const path = `/${link.split(/[/?]/)[1]}`;
+  return SECTIONS.find((section) => section.path === path);
+}
+
+/**
+ * Returns the steps of the breadcrumb.
+ * @param {string} path
+ * @returns {{path: string, title: string}[]}
+ */
+export function trailOf(path) {
+  const [page, section] = [findPage(path), sectionOf(path)];
+  if (!page || !section) return [{ path, title: page ? 'Find a key' : 'Not found' }];
+  const { namespace, name, partition, offset } = page.props;
+  return [
+    section,
+    ...(name ? [{ path: `${section.path}/${namespace}/${name}`, title: `${namespace}/${name}` }] : []),
+    ...(offset ? [{ path, title: `${partition}/${offset}` }] : []),
+  ];
+}
