@@ -1,0 +1,76 @@
+import { Button } from '../../kit/controls.js';
+import { Failure, Skeleton } from '../../kit/empty.js';
+import { remedyOf, toneOf, useFindings } from '../../kit/findings.js';
+import { count, plural } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { Icon } from '../../kit/icon.js';
+import { Page } from '../../kit/page.js';
+import { useParam } from '../../kit/router.js';
+import { TONE_ICONS } from '../../kit/state.js';
+import { Text } from '../../kit/text.js';
+import { nodesUp, useCluster } from '../nodes/cluster.js';
+import { Traffic } from './traffic.js';
+import { useFirstMessages, Welcome } from './welcome.js';
+
+/** @import { Finding } from '../../kit/findings.js' */
+
+const FIRST_FINDINGS = 6;
+
+export default function Overview() {
+  const { findings, notes, error } = useFindings();
+  const cluster = useCluster().data;
+  const firstMessages = useFirstMessages(cluster);
+  const { text, tone } = verdict(findings, Boolean(error));
+  const title = html`<span class="verdict row ${tone}"><${Icon} name=${TONE_ICONS[tone]} />${text}</span>`;
+  const subtitle = [cluster && nodesUp(cluster), ...notes].filter(Boolean).join(' · ');
+  return html`
+    <${Page} title=${title} subtitle=${html`<p class="verdict-note live"><${Text} value=${subtitle} /></p>`}>
+      <${Failure} error=${error?.status !== 0 && error} />
+      ${findings ? html`<${FindingList} findings=${findings} />` : !error && html`<${Skeleton} rows=${2} />`}
+      ${firstMessages && html`<${Welcome} messages=${firstMessages} />`}
+      <${Traffic} />
+    <//>`;
+}
+
+/**
+ * @param {Finding[] | undefined} findings
+ * @param {boolean} failed old findings say nothing about the present
+ * @returns {{text: string, tone: import('../../kit/state.js').Tone}}
+ */
+function verdict(findings, failed) {
+  if (failed) return { text: 'The cluster cannot be checked', tone: 'bad' };
+  if (!findings) return { text: 'Checking the cluster…', tone: 'neutral' };
+  if (findings.length === 0) return { text: 'Everything is flowing', tone: 'good' };
+  return { text: `${plural(findings.length, 'thing needs', 'things need')} attention`, tone: toneOf(findings[0]) };
+}
+
+/** @param {{findings: Finding[]}} props */
+function FindingList({ findings }) {
+  const [all, setAll] = useParam('all');
+  const shown = all ? findings : findings.slice(0, FIRST_FINDINGS);
+  return findings.length > 0 && html`
+    <ul class="findings card live" aria-label="Findings">
+      ${shown.map((finding, index) => html`
+        <${FindingRow} key=${[finding.kind, finding.object, finding.stage].join()} finding=${finding}
+          worst=${index === 0} />`)}
+      ${shown.length < findings.length && html`
+        <li><${Button} kind="ghost" small onClick=${() => setAll('true')}>Show all ${count(findings.length)}<//></li>`}
+    </ul>`;
+}
+
+/** @param {{finding: Finding, worst: boolean}} props */
+function FindingRow({ finding, worst }) {
+  const tone = toneOf(finding);
+  const remedy = remedyOf(finding);
+  return html`
+    <li>
+      <span class="tile ${tone}" role="img" aria-label=${finding.severity} title=${finding.severity}>
+        <${Icon} name=${TONE_ICONS[tone]} />
+      </span>
+      <div class="grow">
+        <p class="finding-text"><${Text} value=${finding.text} /></p>
+        <p class="muted"><${Text} value=${finding.advice} /></p>
+      </div>
+      <${Button} kind=${worst ? 'primary' : undefined} href=${remedy.href}>${remedy.label}<//>
+    </li>`;
+}

@@ -1,0 +1,41 @@
+import { newest } from '../../kit/chart.js';
+import { Empty } from '../../kit/empty.js';
+import { bytes, compact, duration } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { Figure, Figures, Section } from '../../kit/page.js';
+import { missingRight, need } from '../../kit/rights.js';
+import { href } from '../../kit/router.js';
+import { RangeSwitch, SeriesChart, useSeries } from '../../kit/series.js';
+
+const IN_AND_OUT = [{ name: 'recordsIn', label: 'In' }, { name: 'recordsOut', label: 'Out' }];
+
+export function Traffic() {
+  const series = useSeries();
+  const forbidden = missingRight([need('cluster: view')]);
+  if (forbidden) return html`<${Empty} icon="lock" text="The cluster's figures are hidden. ${forbidden}" />`;
+
+  const now = (/** @type {string} */ name) => newest(series.data?.series[name]);
+  const [disk, diskUnit] = bytes(now('diskBytes')).split(' ');
+  const [latency, latencyUnit] = duration(now('p99Ms')).split(/(?<=^[\d.]+)(?=m?s$)/);
+  return html`
+    <${Section} title="Whole cluster" actions=${html`<${RangeSwitch} />`}>
+      <${Figures}>
+        <${Figure} label="Records in" value=${compact(now('recordsIn'))} unit="/s" href=${href('/streams')} />
+        <${Figure} label="Records out" value=${compact(now('recordsOut'))} unit="/s" href=${href('/groups')} />
+        <${Figure} label="Publish p99" value=${latency} unit=${latencyUnit} />
+        <${Figure} label="Lag" value=${compact(now('lag'))} unit="records" href=${href('/groups')} />
+        <${Figure} label="Disk · ${bytes(now('diskFreeBytes'))} free" value=${disk} unit=${diskUnit}
+          href=${href('/nodes')} />
+      <//>
+    <//>
+    <div class="traffic-charts"><${TrafficCharts} of=${series} /></div>`;
+}
+
+/** @param {{of: ReturnType<typeof useSeries>, height?: number}} props */
+export function TrafficCharts(props) {
+  return html`
+    <${SeriesChart} title="Records a second" lines=${IN_AND_OUT} ...${props} />
+    <${SeriesChart} title="Publish latency" lines=${[{ name: 'p99Ms', label: 'p99' }]} format=${duration} ...${props} />
+    <${SeriesChart} title="Lag" lines=${[{ name: 'lag', label: 'Records' }]} ...${props} />
+    <${SeriesChart} title="Disk" lines=${[{ name: 'diskBytes', label: 'Used' }]} format=${bytes} ...${props} />`;
+}
