@@ -1,0 +1,41 @@
+import { plural } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { usePoll } from '../../kit/poll.js';
+import { missingRight, need } from '../../kit/rights.js';
+import { State } from '../../kit/state.js';
+
+/**
+ * @typedef {{id: string, address: string, rack: string, state: string, mode: string, crc: string,
+ *   version: string, uptimeMs: number, replicas: number, leaders: number, learners: number, stopped: number,
+ *   onlyCopies: number, diskFull: boolean}} Node
+ * @typedef {{group: string, state: string, leader: string, replicas: string[], missing: string[]}} Trouble
+ * @typedef {{total: number, leaderless: number, underReplicated: number, unavailable: number,
+ *   troubles: Trouble[]}} Groups
+ * @typedef {{clusterId: string, controllerLeader: string, featureLevel: number, nodes: Node[],
+ *   groups: Groups}} Cluster
+ */
+
+/** @returns {import('../../kit/poll.js').Loaded<Cluster>} without data if the caller lacks the right */
+export function useCluster() {
+  return usePoll(missingRight([need('cluster: view')]) ? null : '/cluster');
+}
+
+/** @param {Node} node */
+export function isUp(node) {
+  return node.state === 'up';
+}
+
+/** @param {Cluster} cluster */
+export function nodesUp({ nodes }) {
+  return `${nodes.filter(isUp).length} of ${plural(nodes.length, 'node')} up`;
+}
+
+/** @param {{node: Node}} props */
+export function NodeState({ node }) {
+  if (!isUp(node)) return html`<${State} tone="bad">Down<//>`;
+  if (node.diskFull) return html`<${State} tone="bad" icon="hard-drive">Disk full<//>`;
+  if (node.stopped > 0) return html`<${State} tone="warning">${node.stopped} stopped<//>`;
+  if (node.mode === 'cordoned') return html`<${State} icon="ban">Cordoned<//>`;
+  if (node.mode !== 'draining') return html`<${State} tone="good">Up<//>`;
+  return node.replicas > 0 ? html`<${State} tone="accent">Draining<//>` : html`<${State}>Drained<//>`;
+}
