@@ -2,10 +2,10 @@ package io.hadron.gateway;
 
 import io.hadron.gateway.admin.AdminRoutes;
 import io.hadron.gateway.caller.Callers;
+import io.hadron.gateway.console.ConsoleFiles;
 import io.hadron.gateway.insight.InsightRoutes;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.openapi.OpenApi;
-import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Route;
 import io.hadron.gateway.route.Router;
 import io.hadron.gateway.session.SessionRoutes;
@@ -42,7 +42,7 @@ public final class Gateway implements HttpGateway {
         routes.addAll(new InsightRoutes(host, polls).routes());
         routes.addAll(new SessionRoutes(host, callers).routes());
 
-        Router.Pages pages = _ -> Answer.bytes("text/plain", new byte[0]).status(404);
+        Router.Pages pages = new ConsoleFiles();
         routes.add(OpenApi.route(routes));
         router = new Router(routes, pages, host.config(), budget, callers::authenticate);
     }

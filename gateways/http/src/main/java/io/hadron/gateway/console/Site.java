@@ -1,0 +1,94 @@
+package io.hadron.gateway.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All files of the console, by name. A request only looks into this table, so no path can reach
+ * another resource.
+ */
+final class Site {
+    private static final String FOLDER = "console/";
+    private static final String INDEX = "index.html";
+    private static final String ICONS = "assets/icons.svg";
+    private static final String IMPORT_MAP = "<script type=\"importmap\">";
+
+    /** The style sheets of later folders override those of earlier ones. */
+    private static final List<String> STYLE_ORDER = List.of("style", "kit", "shell", "pages");
+
+    private final Map<String, StaticFile> files = new HashMap<>();
+    private final String policy;
+
+    Site() throws IOException {
+        List<String> names = Resources.list(FOLDER, INDEX);
+        for (String name : names) {
+            if (name.matches(".*\\.(js|svg|woff2)") && !name.equals(ICONS)) {
+                files.put(name, new StaticFile(name, Resources.bytes(FOLDER + name)));
+            }
+        }
+        // Browsers differ on the directive for a sprite in its own file, so it joins the page.
+        String page =
+                Resources.text(FOLDER + INDEX)
+                        .replace("<!-- icons -->", Resources.text(FOLDER + ICONS));
+        add(INDEX, page);
+        add("console.css", styleSheet(names));
+        add("lib/preact.js", Resources.webJar("preact", "dist/preact.module.js"));
+        add("lib/hooks.js", Resources.webJar("preact", "hooks/dist/hooks.module.js"));
+        add("lib/htm.js", Resources.mvnpm("htm", "dist/htm.module.js"));
+        // uPlot's own module is not minified, and nearly three times as large.
+        add(
+                "lib/uplot.js",
+                Resources.webJar("uplot", "dist/uPlot.iife.min.js") + "\nexport default uPlot;\n");
+        policy = policyOf(page);
+    }
+
+    @Nullable StaticFile find(String name) {
+        return files.get(name.isEmpty() ? INDEX : name);
+    }
+
+    /** Returns the content security policy. */
+    String policy() {
+        return policy;
+    }
+
+    private void add(String name, String text) throws IOException {
+        files.put(name, new StaticFile(name, text.getBytes(UTF_8)));
+    }
+
+    private static String styleSheet(List<String> names) throws IOException {
+        StringBuilder joined = new StringBuilder(Resources.webJar("uplot", "dist/uPlot.min.css"));
+        Comparator<String> byFolder =
+                Comparator.comparingInt(name -> STYLE_ORDER.indexOf(name.split("/", 2)[0]));
+        for (String name : names.stream().sorted(byFolder).toList()) {
+            if (name.endsWith(".css")) {
+                joined.append('\n').append(Resources.text(FOLDER + name));
+            }
+        }
+        return joined.toString();
+    }
+
+    private static String policyOf(String page) {
+        int start = page.indexOf(IMPORT_MAP) + IMPORT_MAP.length();
+        // Browsers hash the text with LF, also if a checkout has turned it into CRLF.
+        String importMap =
+                page.substring(start, page.indexOf("</script>", start)).replace("\r\n", "\n");
+        return String.join(
+                "; ",
+                "default-src 'none'",
+                "script-src 'self' 'sha256-" + StaticFile.sha256(importMap.getBytes(UTF_8)) + "'",
+                "style-src 'self'",
+                "img-src 'self'",
+                "font-src 'self'",
+                "connect-src 'self'",
+                "base-uri 'none'",
+                "form-action 'self'",
+                "frame-ancestors 'none'",
+                "require-trusted-types-for 'script'");
+    }
+}
