@@ -1,0 +1,38 @@
+import { Action, GuardedButton } from './action.js';
+import { path, request } from './api.js';
+import { CopyButton } from './copy.js';
+import { Await } from './empty.js';
+import { html } from './html.js';
+import { fullName } from './lists.js';
+import { Card } from './page.js';
+import { useLoad } from './poll.js';
+import { need } from './rights.js';
+import { go } from './router.js';
+import { Text } from './text.js';
+
+/**
+ * Shows the document of a stream or a group, with the ways to edit and delete it.
+ * @param {{kind: string, namespace: string, name: string, loss: string, onDeleted: () => void}} props
+ */
+export function ObjectDocument({ kind, namespace, name, loss, onDeleted }) {
+  const target = fullName({ namespace, name });
+  const object = `${kind}/${target}`;
+  const yaml = useLoad(async (signal) => {
+    const route = path`/objects/${kind}/${namespace}/${name}`;
+    return (await request('GET', route, { query: { o: 'yaml' }, signal })).text();
+  }, [object]);
+  const needs = [need('manage', target)];
+  const actions = html`
+    ${yaml.data && html`<${CopyButton} text=${yaml.data} label="Copy the document" />`}
+    <${GuardedButton} small icon="pencil" needs=${needs} onClick=${() => go('/documents', { object })}>Edit<//>
+    <${Action} small label="Delete" icon="trash-2" title="Delete ${object}?" needs=${needs} typeName=${target}
+      request=${{ method: 'POST', path: '/delete', query: { object, allowDataLoss: true } }}
+      command=${['delete', object, '--allow-data-loss']} done=${() => `Deleted ${object}`} onDone=${onDeleted}>
+      <p>${loss}</p>
+    <//>`;
+  return html`
+    <${Card} title=${object} actions=${actions}>
+      <${Await} of=${yaml}>${(/** @type {string} */ text) => html`
+        <pre class="code"><${Text} multiline value=${text} max=${Infinity} /></pre>`}<//>
+    <//>`;
+}
