@@ -1,0 +1,101 @@
+import { useState } from 'preact/hooks';
+import { ActionDialog } from '../../kit/action-dialog.js';
+import { GuardedButton } from '../../kit/action.js';
+import { Check, Field, onValue, Segments } from '../../kit/controls.js';
+import { Failure } from '../../kit/empty.js';
+import { count } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { fullName } from '../../kit/lists.js';
+import { Figure, Figures } from '../../kit/page.js';
+import { usePoll } from '../../kit/poll.js';
+import { need } from '../../kit/rights.js';
+import { Notice } from '../../kit/state.js';
+import { parseTime, useZone } from '../../kit/time.js';
+import { withZone } from '../messages/filters.js';
+import { groupRoute, partitionCount } from './summary.js';
+
+/**
+ * @import { DescribedGroup } from './summary.js'
+ * @typedef {{lag: number, newLag: number, partitions: {partition: number, head: number, offset: number}[]}} Preview
+ */
+
+const TARGETS = [
+  { value: 'first', label: 'Start' },
+  { value: 'latest', label: 'End' },
+  { value: 'time', label: 'Time' },
+  { value: 'offset', label: 'Offset' },
+];
+
+/** @param {{group: DescribedGroup}} props */
+export function SeekGroup({ group }) {
+  const [open, setOpen] = useState(false);
+  return html`
+    <${GuardedButton} icon="history" needs=${[need('manage', fullName(group))]} onClick=${() => setOpen(true)}>
+      Seek
+    <//>
+    ${open && html`<${SeekDialog} group=${group} onClose=${() => setOpen(false)} />`}`;
+}
+
+/** @param {{group: DescribedGroup, onClose: () => void}} props */
+function SeekDialog({ group, onClose }) {
+  const name = fullName(group);
+  const route = `${groupRoute(group)}/seek`;
+  const [target, setTarget] = useState('time');
+  const [time, setTime] = useState('15m');
+  const [offset, setOffset] = useState('');
+  const [partition, setPartition] = useState('');
+  const [dropDelayed, setDropDelayed] = useState(false);
+  const zoneName = useZone() === 'utc' ? 'UTC' : 'local time';
+  // A bare number in the field for times would be taken as an offset.
+  const isTime = /^(\d+(ms|[wdhms]))+$/.test(time.trim()) || !Number.isNaN(parseTime(time));
+  const to = { time: isTime ? withZone(time) : '', offset: /^\d+$/.test(offset) ? offset : '' }[target] ?? target;
+
+  /** @type {import('../../kit/poll.js').Loaded<Preview>} */
+  const { data, error } = usePoll(to ? route : null, { to, partition });
+  // A seek to the end also skips the messages that arrive after the preview.
+  const loses = dropDelayed || to === 'latest' || (data && skipsMessages(group, data));
+  const waiting = to ? 'The seek needs its preview first.' : `Enter ${target === 'time' ? 'a time' : 'an offset'}.`;
+  return html`
+    <${ActionDialog} label="Seek" title="Seek ${name}" needs=${[need('manage', name)]} onClose=${onClose}
+      typeName=${loses ? name : undefined} invalid=${data && !error ? '' : waiting}
+      request=${{ method: 'POST', path: route, query: { to, partition, dropDelayed } }}
+      command=${['group', 'seek', name, `--to=${to}`, partition && `--partition=${partition}`,
+        dropDelayed && '--drop-delayed']}
+      done=${(/** @type {DescribedGroup} */ moved) => `Moved ${name}: its lag is ${count(moved.lag)}`}>
+      <div class="row"><${Segments} label="Seek to" value=${target} options=${TARGETS} onChange=${setTarget} /></div>
+      <div class="seek-fields">
+        ${target === 'time' && html`
+          <${Field} label="Time" hint="15m is 15 minutes ago; 2026-01-31 08:00 is in ${zoneName}.">
+            <input value=${time} onInput=${onValue(setTime)} />
+          <//>`}
+        ${target === 'offset' && html`
+          <${Field} label="Offset"><input inputmode="numeric" value=${offset} onInput=${onValue(setOffset)} /><//>`}
+        <${Field} label="Partition">
+          <input type="number" min="0" max=${partitionCount(group) - 1} placeholder="All" value=${partition}
+            onInput=${onValue(setPartition)} />
+        <//>
+      </div>
+      <${Check} checked=${dropDelayed} onChange=${setDropDelayed}>Also skip earlier delayed messages<//>
+      <${Figures}>
+        <${Figure} label="Lag now" value=${count(data?.lag ?? group.lag)} />
+        <${Figure} label="Lag after the seek" value=${count(data?.newLag)} />
+      <//>
+      <${Failure} error=${error} />
+      ${loses
+        ? html`<${Notice} tone="warning">The group skips all unfinished messages before the new position.<//>`
+        : html`<p class="muted">Members get all messages from the new position on, also finished ones.</p>`}
+    <//>`;
+}
+
+/**
+ * The lag can grow although messages are skipped, so this compares the positions.
+ * @param {DescribedGroup} group
+ * @param {Preview} preview
+ */
+function skipsMessages(group, preview) {
+  const known = new Map(group.partitions.map((state) => [state.partition, state]));
+  return preview.partitions.some(({ partition, head, offset }) => {
+    const state = known.get(partition);
+    return !state || offset > (state.oldestOutstanding < 0 ? head : state.oldestOutstanding);
+  });
+}

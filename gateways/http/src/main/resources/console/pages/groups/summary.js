@@ -1,0 +1,114 @@
+import { GuardedButton } from '../../kit/action.js';
+import { path } from '../../kit/api.js';
+import { Empty } from '../../kit/empty.js';
+import { duration } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { countColumn, fullName, NameLink } from '../../kit/lists.js';
+import { need } from '../../kit/rights.js';
+import { go, objectHref } from '../../kit/router.js';
+import { commandLine } from '../../kit/shell.js';
+import { State } from '../../kit/state.js';
+import { Table } from '../../kit/table.js';
+import { Text } from '../../kit/text.js';
+import { formatTime, useZone } from '../../kit/time.js';
+
+/**
+ * A figure is null if no partition has answered, and a lower bound unless `complete`.
+ * @typedef {Record<'members' | 'lag' | 'lagMs' | 'inFlight' | 'waiting' | 'delayed' | 'behindKey',
+ *   number | null>} GroupFigures
+ * @typedef {GroupFigures & {namespace: string, name: string, stream: string, paused: boolean,
+ *   deadLetter: string, complete: boolean, unanswered: {partition: number, message: string}[]}} Group
+ * @typedef {{name: string, address: string, inFlight: number, credit: number}} Member
+ * @typedef {{key: string, offset: number, behind: number, since: string, state: string}} BlockedKey
+ * @typedef {{partition: number, head: number, oldestOutstanding: number, lag: number, lagMs: number,
+ *   inFlight: number, waiting: number, redelivered: number, deadLetterProblem: string,
+ *   transactions: string[], members: Member[], blockedKeys: BlockedKey[]}} GroupPartition
+ * @typedef {Group & {partitions: GroupPartition[]}} DescribedGroup
+ */
+
+/** @param {{namespace: string, name: string}} group */
+export function groupRoute({ namespace, name }) {
+  return path`/groups/${namespace}/${name}`;
+}
+
+/** @param {Group} group */
+export function streamOf({ namespace, stream }) {
+  return `${namespace}/${stream}`;
+}
+
+/** @param {DescribedGroup} group */
+export function partitionCount({ partitions, unanswered }) {
+  return partitions.length + unanswered.length;
+}
+
+/** @param {string} stream @param {string} group */
+export function joinCommand(stream, group, create = false) {
+  return commandLine(['sub', stream, `--group=${group}`, create && '--create']);
+}
+
+/** @param {{lag: number | null, lagMs: number | null}} figures */
+export function lagTime({ lag, lagMs }) {
+  return duration(lag ? lagMs : null);
+}
+
+/** @param {Group} group */
+function stateOf({ complete, paused, members, lag }) {
+  if (!complete) return { tone: 'bad', text: 'Incomplete' };
+  if (paused) return { tone: 'warning', icon: 'circle-pause', text: 'Paused' };
+  if (members) return { tone: 'good', text: 'Active' };
+  return lag ? { tone: 'warning', text: 'No members' } : { text: 'Idle' };
+}
+
+/** @param {{group: Group}} props */
+export function GroupState({ group }) {
+  const { text, ...look } = stateOf(group);
+  return html`<${State} ...${look}>${text}<//>`;
+}
+
+/**
+ * Shows a sentence of a node, with its times in the zone of the console's switch.
+ * @param {{text: string}} props
+ */
+export function NodeText({ text }) {
+  useZone();
+  const zoned = text.replace(/(?<=(?:since|until|before) )\d{4}-[\d-]{5}T[\d:.]+Z/g, (time) => formatTime(time));
+  return html`<${Text} value=${zoned.charAt(0).toUpperCase() + zoned.slice(1)} max=${1000} />`;
+}
+
+/** @type {import('../../kit/table.js').Column<Group>[]} */
+const COLUMNS = [
+  {
+    title: 'Name',
+    sort: fullName,
+    cell: (group) => html`<${NameLink} of=${group} href=${objectHref('Group', fullName(group))} />`,
+  },
+  { title: 'State', width: 148, sort: (group) => stateOf(group).text, cell: (group) => GroupState({ group }) },
+  {
+    title: 'Stream',
+    optional: true,
+    sort: streamOf,
+    cell: (group) => html`<a href=${objectHref('Stream', streamOf(group))}>${group.stream}</a>`,
+  },
+  countColumn('Members', (group) => group.members),
+  { ...countColumn('In flight', (group) => group.inFlight), optional: true },
+  countColumn('Lag', (group) => group.lag),
+  { ...countColumn('Lag in time', (group) => group.lagMs), cell: lagTime },
+];
+
+/**
+ * Further properties go to the table.
+ * @param {{stream?: string}} props `stream` is given if all groups are of one stream
+ */
+export function GroupTable({ stream, ...rest }) {
+  const create = html`
+    <${GuardedButton} icon="plus" needs=${[need('manage')]} onClick=${() => go('/documents', { new: 'Group' })}>
+      Create a group
+    <//>`;
+  const empty = html`
+    <${Empty} icon="users" text="No groups yet. Create one, or run:" action=${create}
+      command=${joinCommand(stream ?? 'orders', 'workers', true)} />`;
+  return html`
+    <${Table} label="Groups" columns=${COLUMNS.filter(({ title }) => !stream || title !== 'Stream')}
+      rowKey=${fullName} href=${(/** @type {Group} */ group) => objectHref('Group', fullName(group))}
+      empty=${empty} ...${rest} />`;
+}
