@@ -1,0 +1,131 @@
+import { GuardedButton } from '../../kit/action.js';
+import { path } from '../../kit/api.js';
+import { Await } from '../../kit/empty.js';
+import { Findings } from '../../kit/findings.js';
+import { bytes, plural } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { countColumn, fullName } from '../../kit/lists.js';
+import { ObjectDocument } from '../../kit/object-document.js';
+import { Page, Tabs } from '../../kit/page.js';
+import { usePoll } from '../../kit/poll.js';
+import { missingRight, need } from '../../kit/rights.js';
+import { go, objectHref, useParam } from '../../kit/router.js';
+import { RangeSwitch, SeriesChart, useSeries } from '../../kit/series.js';
+import { Notice, State } from '../../kit/state.js';
+import { Table } from '../../kit/table.js';
+import { Text } from '../../kit/text.js';
+import { GroupTable } from '../groups/summary.js';
+import { MessageBrowser } from '../messages/browser.js';
+import { MessageDrawer } from '../messages/drawer.js';
+import { PublishDialog } from '../messages/publish.js';
+import { retentionOf, sizeOf } from './facts.js';
+
+/**
+ * @import { Loaded } from '../../kit/poll.js'
+ * @import { DescribedStream, Partition } from './facts.js'
+ */
+
+/** @type {import('../../kit/table.js').Column<Partition>[]} */
+const PARTITION_COLUMNS = [
+  { title: 'Partition', width: 100, sort: (row) => row.partition, cell: (row) => row.partition },
+  {
+    title: 'State',
+    cell: (row) => html`<${State} tone=${row.serving ? 'good' : 'bad'}>${row.serving ? 'Serving' : 'Not serving'}<//>`,
+  },
+  {
+    title: 'Leader',
+    sort: (row) => row.leader,
+    cell: (row) => (row.leader ? html`<a href=${objectHref('Node', row.leader)}>Node ${row.leader}</a>` : 'None'),
+  },
+  { ...countColumn('Term', (row) => row.term), optional: true },
+  countColumn('First offset', (row) => (row.serving ? row.lowMark : null)),
+  countColumn('Next offset', (row) => (row.serving ? row.committedEnd : null)),
+  { ...countColumn('Size', (row) => row.sizeBytes), cell: (row) => bytes(row.serving ? row.sizeBytes : null) },
+];
+
+/** @param {{namespace: string, name: string}} props */
+export default function StreamPage({ namespace, name }) {
+  const stream = fullName({ namespace, name });
+  /** @type {Loaded<DescribedStream>} */
+  const described = usePoll(path`/objects/Stream/${namespace}/${name}`);
+  const { data } = described;
+  const [publishing, setPublishing] = useParam('publish');
+  const [place] = useParam('message');
+  const outTable = data?.spec.type === 'OutTable';
+  const charts = !missingRight([need('cluster: view')]);
+  const actions = html`
+    ${charts && html`<${RangeSwitch} />`}
+    <${GuardedButton} kind="primary" icon="send" needs=${[need('publish', stream)]}
+      unavailable=${namespace === '_hadron' ? 'Only the nodes write to this namespace.' : ''}
+      onClick=${() => setPublishing('true')}>Publish<//>`;
+
+  // The id is a key, since a stream that is deleted and created again has other messages.
+  return html`
+    <${Page} title=${html`<${Text} value=${name} />`} subtitle=${data && summary(data)} actions=${data && actions}
+      state=${outTable && html`<span class="badge neutral">OutTable</span>`}>
+      <${Await} of=${described}>${(/** @type {DescribedStream} */ found) => html`
+        <${Findings} object="Stream/${stream}" />
+        ${charts && html`<${Traffic} stream=${stream} />`}
+        <${StreamTabs} key=${found.id} described=${found} />
+        ${place && html`<${MessageDrawer} key=${-found.id} stream=${stream} place=${place} outTable=${outTable} />`}
+        ${publishing && html`
+          <${PublishDialog} stream=${stream} outTable=${outTable} onClose=${() => setPublishing('')} />`}`}<//>
+    <//>`;
+}
+
+/** @param {DescribedStream} stream */
+function summary(stream) {
+  const { partitions, replicas } = stream.spec;
+  const copies = [plural(partitions, 'partition'), plural(replicas, 'replica')];
+  return [...copies, sizeOf(stream), `retention ${retentionOf(stream)}`].join(' · ');
+}
+
+/** @param {{stream: string}} props */
+function Traffic({ stream }) {
+  return html`
+    <${SeriesChart} title="Records a second" height=${96} of=${useSeries(`Stream/${stream}`)}
+      lines=${[{ name: 'recordsIn', label: 'In' }, { name: 'recordsOut', label: 'Out' }]} />`;
+}
+
+/** @param {{described: DescribedStream}} props */
+function StreamTabs({ described }) {
+  const { namespace, name, spec, status } = described;
+  const stream = fullName(described);
+  const groups = usePoll('/groups', { stream });
+  const forbidden = missingRight([need('consume', stream)]);
+  const [tab, setTab] = useParam('tab', 'messages');
+  const tabs = [
+    {
+      id: 'messages',
+      label: 'Messages',
+      body: forbidden
+        ? html`<${Notice} icon="lock" title="The messages are hidden">${forbidden}<//>`
+        : html`<${MessageBrowser} stream=${stream} partitions=${spec.partitions} />`,
+    },
+    {
+      id: 'partitions',
+      label: 'Partitions',
+      count: spec.partitions,
+      body: html`
+        <${Table} label="Partitions" columns=${PARTITION_COLUMNS} rows=${status.partitions ?? []}
+          rowKey=${(/** @type {Partition} */ row) => row.partition}
+          href=${(/** @type {Partition} */ row) => objectHref('Stream', stream, { partition: row.partition })} />`,
+    },
+    {
+      id: 'groups',
+      label: 'Groups',
+      count: groups.data?.length,
+      body: html`<${GroupTable} rows=${groups.data} error=${groups.error} stream=${stream} />`,
+    },
+    {
+      id: 'document',
+      label: 'Document',
+      body: html`
+        <${ObjectDocument} kind="Stream" namespace=${namespace} name=${name} onDeleted=${() => go('/streams')}
+          loss="All its messages (${sizeOf(described)}) are deleted with it." />`,
+    },
+  ];
+  return html`
+    <${Tabs} tabs=${tabs} value=${tab} onChange=${setTab} />
+    ${(tabs.find(({ id }) => id === tab) ?? tabs[0]).body}`;
+}
