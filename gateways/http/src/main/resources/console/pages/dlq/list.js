@@ -1,0 +1,46 @@
+import { Button, Search } from '../../kit/controls.js';
+import { Empty } from '../../kit/empty.js';
+import { html } from '../../kit/html.js';
+import { countColumn, fullName, matching, NameLink, NoSuchName, useList } from '../../kit/lists.js';
+import { Page, Toolbar } from '../../kit/page.js';
+import { href, objectHref, useNamespace, useParam } from '../../kit/router.js';
+import { State } from '../../kit/state.js';
+import { Table } from '../../kit/table.js';
+import { lettersRoute, ownerKind, ownerOf, ownerWord } from './owner.js';
+
+/** @import { Owner } from './owner.js' */
+
+const lettersOf = (/** @type {Owner} */ owner) => href(lettersRoute(owner), { pipeline: owner.pipeline });
+
+/** @type {import('../../kit/table.js').Column<Owner>[]} */
+const COLUMNS = [
+  { title: 'Given up by', sort: fullName, cell: (owner) => html`<${NameLink} of=${owner} href=${lettersOf(owner)} />` },
+  { title: 'Kind', width: 100, sort: ownerKind, cell: ownerKind },
+  {
+    title: 'State',
+    width: 164,
+    cell: ({ toRedrive }) => html`
+      <${State} tone=${toRedrive ? 'warning' : 'good'}>${toRedrive ? 'Letters wait' : 'Nothing waits'}<//>`,
+  },
+  {
+    title: 'Dead-letter stream',
+    optional: true,
+    cell: ({ stream }) => html`<a href=${objectHref('Stream', stream)}>${stream.split('/')[1]}</a>`,
+  },
+  countColumn('To redrive', (owner) => owner.toRedrive),
+  countColumn('In the stream', (owner) => owner.records),
+];
+
+export default function DeadLetterList() {
+  const [search, setSearch] = useParam('search');
+  const { data, error } = useList('/dlq', { namespace: useNamespace() });
+  const none = html`
+    <${Empty} command="hadron get groups -o yaml" action=${html`<${Button} href=${href('/groups')}>Show groups<//>`}
+      text=${html`No group or pipeline keeps dead letters. Add <code>deadLetter: STREAM</code> to its document.`} />`;
+  return html`
+    <${Page} title="Dead letters" subtitle="Messages that were rejected, or have failed too often">
+      <${Toolbar}><${Search} value=${search} onChange=${setSearch} placeholder="Search groups and pipelines" /><//>
+      <${Table} label="Dead letters" columns=${COLUMNS} rows=${data && matching(data.map(ownerOf), search)}
+        error=${error} rowKey=${ownerWord} href=${lettersOf} empty=${search ? html`<${NoSuchName} />` : none} />
+    <//>`;
+}

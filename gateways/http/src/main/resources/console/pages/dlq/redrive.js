@@ -1,0 +1,112 @@
+import { useState } from 'preact/hooks';
+import { ActionDialog } from '../../kit/action-dialog.js';
+import { send } from '../../kit/api.js';
+import { Button, Field, onValue } from '../../kit/controls.js';
+import { count, plural } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { Facts } from '../../kit/page.js';
+import { need } from '../../kit/rights.js';
+import { objectHref } from '../../kit/router.js';
+import { Notice } from '../../kit/state.js';
+import { Text } from '../../kit/text.js';
+import { lettersRoute, ownerWord } from './owner.js';
+import { ReasonText } from './reasons.js';
+
+/**
+ * @import { Owner } from './owner.js'
+ * @typedef {{letter?: string[], reason?: string[]}} Choice without letters and a reason, all are sent
+ * @typedef {{redriven: number, kept: number, sentLetters: string[],
+ *   keptLetters: {letter: string, reason: string}[]}} Result
+ */
+
+const MOST_NAMED = 20;
+const LONGEST_NAME = 100;
+
+/** @param {Owner} owner @param {string} target */
+export function redriveNeeds(owner, target) {
+  // The group that remembers the redrives. Only the node knows how it shortens a long name.
+  const memory = `${owner.pipeline ? 'redrive-pipeline' : 'redrive'}.${owner.name}`;
+  return [
+    need('consume', owner.stream),
+    need('groups', memory.length > LONGEST_NAME ? '' : `${owner.namespace}/${memory}`),
+    need('publish', target),
+    need('consume', target),
+  ];
+}
+
+/**
+ * @param {{owner: Owner, source: string, choice: Choice, waiting?: number, onPart: (part: Result) => void,
+ *   onClose: () => void}} props
+ */
+export function RedriveDialog({ owner, source, choice, waiting, onPart, onClose }) {
+  const { letter = [], reason = [] } = choice;
+  const [other, setOther] = useState('');
+  const to = other && (other.includes('/') ? other : `${owner.namespace}/${other}`);
+  const route = `${lettersRoute(owner)}/redrive`;
+  const query = { pipeline: owner.pipeline, letter, reason, to };
+
+  /** @param {(text: string) => void} progress @param {AbortSignal} signal */
+  async function run(progress, signal) {
+    /** @type {Result} */
+    const total = { redriven: 0, kept: 0, sentLetters: [], keptLetters: [] };
+    // A request is never aborted: its answer names the letters that it has sent.
+    for (let cursor = ''; ; signal.throwIfAborted()) {
+      const part = await send('POST', route, { query: { ...query, cursor } });
+      total.redriven += part.redriven;
+      total.kept += part.kept;
+      total.sentLetters.push(...part.sentLetters);
+      total.keptLetters.push(...part.keptLetters);
+      onPart(part);
+      if (!part.more) return total;
+      cursor = part.cursor;
+      progress(`${summary(total)} so far`);
+    }
+  }
+
+  const chosen = letter.length ? plural(letter.length, 'letter') : 'all waiting letters';
+  return html`
+    <${ActionDialog} label="Redrive" title="Redrive ${chosen}${reason.length ? ' with this reason' : ''}?"
+      needs=${redriveNeeds(owner, to || source)} request=${{ method: 'POST', path: route, query }} run=${run}
+      command=${['dlq', 'redrive', ownerWord(owner), ...letter.map((place) => `--letter=${place}`),
+        ...reason.map((text) => `--reason=${text}`), to && `--to=${to}`]}
+      done=${summary} onClose=${onClose}
+      result=${(/** @type {Result} */ total) => html`<${Outcome} ...${total} target=${to || source} />`}>
+      <${Facts} items=${[
+        ['Letters', letter.length ? named(letter, letter.length) : `${count(waiting)} now, listed here or not`],
+        reason.length > 0 && ['Reason', html`<${ReasonText} reason=${reason[0]} />`],
+      ]} />
+      <${Field} label="Send to" hint="All groups and pipelines of this stream get the messages, as new ones.">
+        <input placeholder=${source} value=${other} onInput=${onValue((text) => setOther(text.trim()))} />
+      <//>
+    <//>`;
+}
+
+/** @param {Result} result */
+function summary({ redriven, kept }) {
+  return `Sent ${plural(redriven, 'letter')}${kept ? `, kept ${count(kept)}` : ''}`;
+}
+
+/** @param {string[]} letters @param {number} total */
+function named(letters, total) {
+  return letters.slice(0, MOST_NAMED).join(', ') + (total > MOST_NAMED ? ` and ${count(total - MOST_NAMED)} more` : '');
+}
+
+/** @param {Result & {target: string}} props */
+function Outcome({ redriven, kept, sentLetters, keptLetters, target }) {
+  const reasons = [...Map.groupBy(keptLetters, ({ reason }) => reason)].slice(0, MOST_NAMED);
+  return html`
+    ${redriven > 0 && html`
+      <${Notice} tone="good" title="Sent ${plural(redriven, 'letter')} to ${target}"
+        action=${html`<${Button} small href=${objectHref('Stream', target)}>Open the stream<//>`}>
+        <span class="mono">${named(sentLetters, redriven)}</span>
+      <//>`}
+    ${kept > 0 && html`
+      <${Notice} tone="warning" title="Kept ${plural(kept, 'letter')} for a later redrive">
+        ${reasons.map(([reason, all]) => html`
+          <p>
+            <span class="mono">${named(all.map(({ letter }) => letter), all.length)}</span>: <${Text} value=${reason} />
+          </p>`)}
+      <//>`}
+    ${!redriven && !kept && html`
+      <${Notice} title="Nothing was sent">The letters were sent before, or no longer exist.<//>`}`;
+}
