@@ -5,6 +5,14 @@ import io.hadron.proto.frame.FrameException;
 
 /** Receives the pushes of one channel. Called on the event loop. */
 public interface ChannelHandler {
+    /**
+     * Returns false to drop a push before memory is allocated for it. Only a client that skips
+     * frames asks, and only for large ones.
+     */
+    default boolean admits(int frameBytes) {
+        return true;
+    }
+
     /** Called with each PUSH frame. */
     void pushed(Frame frame) throws FrameException;
 

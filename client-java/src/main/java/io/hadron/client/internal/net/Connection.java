@@ -288,6 +288,11 @@ public final class Connection {
         fail(correlation, error);
     }
 
+    boolean admits(long channelId, int frameBytes) {
+        ChannelHandler handler = channels.get(channelId);
+        return handler != null && handler.admits(frameBytes);
+    }
+
     /** Fails the request or the channel of a frame that was too large to keep. */
     void skipped(long correlation, HadronException why) {
         if (channels.containsKey(correlation)) {

@@ -124,6 +124,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         reader.limit(client.maxFrameBytes());
         if (client.skipsLarger()) {
             reader.skipLarger((correlation, bytes) -> open.skipped(correlation, tooLarge(bytes)));
+            reader.screenPushes(open::admits);
         }
         int heartbeatMs =
                 welcome.getHeartbeatMs() == 0

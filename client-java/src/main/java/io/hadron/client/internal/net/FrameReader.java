@@ -1,6 +1,7 @@
 package io.hadron.client.internal.net;
 
 import io.hadron.proto.frame.FrameException;
+import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.FrameLayout;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameReader {
     private static final int PROBE_BYTES = 4 << 20;
+    private static final int UNSCREENED_BYTES = 8 << 10;
 
     /** Receives complete frames. */
     interface FrameSink {
@@ -24,7 +26,13 @@ final class FrameReader {
         void skipped(long correlation, int bytes);
     }
 
+    /** Decides on a push before memory is allocated for it. */
+    interface Screen {
+        boolean admits(long channel, int bytes);
+    }
+
     private final FrameSink sink;
+    private Screen screen = (channel, bytes) -> true;
     private @Nullable SkipSink skips;
     private int toSkip;
     private int maxBytes;
@@ -47,6 +55,11 @@ final class FrameReader {
         skips = listener;
     }
 
+    /** Also drops the large pushes that the screen refuses, once frames are skipped. */
+    void screenPushes(Screen value) {
+        screen = value;
+    }
+
     /** Reads all available bytes. The caller releases the buffer. */
     void read(ByteBuf in) throws FrameException {
         while (in.isReadable()) {
@@ -63,11 +76,10 @@ final class FrameReader {
     }
 
     private void advance() throws FrameException {
-        if (frameBytes < 0 && skips != null && length() > maxBytes) {
-            skip(skips);
+        if (frameBytes < 0 && skips != null && length() > Math.min(maxBytes, UNSCREENED_BYTES)) {
+            keepOrSkip(skips);
         } else if (frameBytes < 0) {
-            frameBytes = checkedLength() + 4;
-            grow(Math.min(frameBytes, PROBE_BYTES));
+            keep();
         } else if (filled < frameBytes) {
             grow(frameBytes);
         } else {
@@ -79,12 +91,25 @@ final class FrameReader {
         }
     }
 
-    private void skip(SkipSink listener) {
+    private void keep() throws FrameException {
+        frameBytes = checkedLength() + 4;
+        grow(Math.min(frameBytes, PROBE_BYTES));
+    }
+
+    private void keepOrSkip(SkipSink listener) throws FrameException {
         if (filled < FrameLayout.PREFIX_BYTES) {
             grow(FrameLayout.PREFIX_BYTES);
             return;
         }
-        listener.skipped(ByteBuffer.wrap(target).getLong(FrameLayout.CORRELATION), length());
+        long correlation = ByteBuffer.wrap(target).getLong(FrameLayout.CORRELATION);
+        if (target[FrameLayout.KIND] != FrameKind.PUSH.number()
+                || screen.admits(correlation, length())) {
+            if (length() <= maxBytes) {
+                keep();
+                return;
+            }
+            listener.skipped(correlation, length());
+        }
         toSkip = length() - FrameLayout.MIN_LENGTH;
         target = new byte[4];
         filled = 0;
