@@ -1,11 +1,37 @@
 package io.hadron.client;
 
+import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
 /** Builds a {@link Reader}. Not thread-safe. */
 public interface ReaderBuilder {
     /** Sets where reading starts. Default: the first record. */
     ReaderBuilder from(StartAt start);
+
+    /**
+     * Sets the first offset of single partitions, by their number. The others start as {@link
+     * #from} says.
+     */
+    default ReaderBuilder offsets(Map<Integer, Long> starts) {
+        throw new UnsupportedOperationException("this reader has one start for all partitions");
+    }
+
+    /**
+     * Binds the reader to the stream with this {@link io.hadron.client.admin.StreamMetadata#id()
+     * id}. It fails with UNKNOWN_STREAM if the stream was deleted and created again.
+     */
+    default ReaderBuilder streamId(long id) {
+        throw new UnsupportedOperationException("this reader does not know the stream's id");
+    }
+
+    /**
+     * Takes each batch from this memory, and waits while it has no room. Without it, each partition
+     * may exceed {@link #bufferBytes} by one batch of any size. The memory of a batch goes back at
+     * the poll after its last record. A batch above the limit ends the reader with BATCH_TOO_LARGE.
+     */
+    default ReaderBuilder memory(ReadMemory memory) {
+        throw new UnsupportedOperationException("this reader cannot share memory");
+    }
 
     /**
      * Reads only these partitions, numbered from 0. Default: all, including partitions added later.
@@ -28,6 +54,11 @@ public interface ReaderBuilder {
      *     client
      */
     default ReaderBuilder skipUndecided(ObjIntConsumer<String> skipped) {
+        throw new UnsupportedOperationException("this reader cannot skip undecided records");
+    }
+
+    /** As {@link #skipUndecided(ObjIntConsumer)}, with the place of the records. */
+    default ReaderBuilder skipUndecided(UndecidedListener skipped) {
         throw new UnsupportedOperationException("this reader cannot skip undecided records");
     }
 

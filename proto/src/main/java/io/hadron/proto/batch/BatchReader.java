@@ -134,6 +134,11 @@ public final class BatchReader {
         return record;
     }
 
+    /** Returns the size of the memory that holds the open records. */
+    public int bufferBytes() {
+        return records.capacity();
+    }
+
     private void openRange(ByteBuffer buffer, int from, int end) {
         this.records = buffer;
         this.end = end;

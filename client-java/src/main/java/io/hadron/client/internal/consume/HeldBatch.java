@@ -5,6 +5,7 @@ import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.BatchProblem;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordView;
 import java.nio.ByteBuffer;
@@ -86,12 +87,7 @@ final class HeldBatch {
         }
         BatchReader records = reader;
         if (records == null) {
-            if (!view.hasValidCrc()) {
-                throw new BatchFormatException(BatchProblem.CRC, "batch at offset " + base);
-            }
-            records = new BatchReader(codec, MAX_UNCOMPRESSED_BYTES);
-            reader = records;
-            open(records, offset);
+            records = begin(offset, codec, MAX_UNCOMPRESSED_BYTES);
         } else if (offset <= lastPassed) {
             open(records, offset);
         }
@@ -100,6 +96,29 @@ final class HeldBatch {
             onRecord = records.next();
         }
         return onRecord ? records.record() : null;
+    }
+
+    /** Returns true if the next access would decompress the batch. */
+    boolean isPacked() {
+        return reader == null && view.compression() != Compression.NONE;
+    }
+
+    /**
+     * Decompresses the batch for reading forwards from an offset. Returns the memory that it takes,
+     * in bytes.
+     */
+    int unpack(long offset, BatchCodec codec, int maxBytes) {
+        return begin(offset, codec, maxBytes).bufferBytes();
+    }
+
+    private BatchReader begin(long offset, BatchCodec codec, int maxBytes) {
+        if (!view.hasValidCrc()) {
+            throw new BatchFormatException(BatchProblem.CRC, "batch at offset " + base);
+        }
+        BatchReader records = new BatchReader(codec, maxBytes);
+        reader = records;
+        open(records, offset);
+        return records;
     }
 
     private void open(BatchReader records, long offset) {

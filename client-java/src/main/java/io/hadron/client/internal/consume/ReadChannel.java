@@ -14,6 +14,7 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ReadOpenRequest;
 import io.hadron.proto.wire.ReadOpened;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ final class ReadChannel implements LeaderSeeker.Seeking {
     private static final Logger LOG = LoggerFactory.getLogger("io.hadron.client");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_DAMAGED = 5;
+    private static final long LONGEST_MEMORY_WAIT_MS = 500;
 
     private final StreamReader owner;
     private final int index;
@@ -35,6 +37,7 @@ final class ReadChannel implements LeaderSeeker.Seeking {
     private StartAt start;
     private long group;
     private @Nullable ReadSession session;
+    private ReadAccount.@Nullable Loan prepaid;
     private boolean opening;
     private int damaged;
     private boolean closed;
@@ -85,7 +88,7 @@ final class ReadChannel implements LeaderSeeker.Seeking {
 
     @Override
     public void found(Route route) {
-        if (needsLeader()) {
+        if (needsLeader() && !owner.endsIfReplaced()) {
             open(route);
         }
     }
@@ -193,6 +196,42 @@ final class ReadChannel implements LeaderSeeker.Seeking {
             } else {
                 owner.end(why);
             }
+        }
+    }
+
+    /** Returns the loan for the next push; null = the reader shares no memory. */
+    ReadAccount.@Nullable Loan loan() {
+        ReadAccount.Loan paid = prepaid;
+        prepaid = null;
+        return paid == null ? owner.loan() : paid;
+    }
+
+    /**
+     * Opens a new session once it has the memory that the old one has lacked, so the batch does not
+     * travel in vain again.
+     */
+    void starved(ReadSession ended, long bytes) {
+        if (session == ended) {
+            session = null;
+            opening = true;
+            awaitMemory(Objects.requireNonNull(loan()), bytes, 2);
+        }
+    }
+
+    private void awaitMemory(ReadAccount.Loan loan, long bytes, long waitMs) {
+        if (loan.covers(bytes)) {
+            prepaid = loan;
+            opening = false;
+            leader.seek();
+        } else if (!closed) {
+            owner.lane()
+                    .later(
+                            waitMs,
+                            () ->
+                                    awaitMemory(
+                                            loan,
+                                            bytes,
+                                            Math.min(LONGEST_MEMORY_WAIT_MS, 2 * waitMs)));
         }
     }
 

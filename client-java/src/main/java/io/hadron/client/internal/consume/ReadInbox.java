@@ -1,6 +1,9 @@
 package io.hadron.client.internal.consume;
 
+import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
+import io.hadron.client.ReadMemory;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.RecordView;
@@ -116,7 +119,9 @@ final class ReadInbox {
             while (true) {
                 ReadPush push = skipEmpty();
                 if (ended != null) {
-                    throw HadronException.of(ended.fault(), ended);
+                    throw HadronException.of(
+                            ended.fault(),
+                            ended.getCause() instanceof ReadMemory.TooLarge batch ? batch : ended);
                 }
                 if (push != null) {
                     ReceivedMessage message = push.take(codec);
@@ -148,11 +153,35 @@ final class ReadInbox {
                 }
                 int index = push.session().index();
                 if (push.session().isOpen()) {
-                    positions[index] = Math.max(positions[index], push.endOffset());
-                    push.session().consumed(push.bytes());
+                    positions[index] = Math.max(positions[index], push.nextOffset());
+                    finish(push);
                 }
             }
-            pushes.removeFirst();
+            push.release();
+            pushes.pollFirst();
+        }
+    }
+
+    private void finish(ReadPush push) {
+        ReadSession session = push.session();
+        if (push.shortage() == 0) {
+            session.consumed(push.bytes());
+        } else if (push.shortage() != ReadPush.TOO_LARGE) {
+            session.starved(push.shortage());
+        } else {
+            int partition = session.source().partition();
+            String place =
+                    session.source().stream() + "/" + partition + "/" + positions[session.index()];
+            end(
+                    HadronException.of(
+                            Fault.of(
+                                            ErrorCode.BATCH_TOO_LARGE,
+                                            "the batch at "
+                                                    + place
+                                                    + " is too large for this reader")
+                                    .withAdvice(
+                                            "Read it with the command line, or with a reader that shares no memory."),
+                            new ReadMemory.TooLarge(partition)));
         }
     }
 

@@ -1,7 +1,11 @@
 package io.hadron.client.internal.consume;
 
 import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchFormatException;
+import io.hadron.proto.batch.BatchProblem;
 import io.hadron.proto.batch.RecordView;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,12 +13,22 @@ import org.jspecify.annotations.Nullable;
  * The batches that one frame brought to a reader. Decoded under the lock of the {@link ReadInbox}.
  */
 final class ReadPush {
+    /** The shortage of a batch that will never fit. */
+    static final long TOO_LARGE = Long.MAX_VALUE;
+
+    /**
+     * The size of a batch is known only after decompression, so one batch at a time is not paid
+     * for.
+     */
+    private static final Object UNPAID = new Object();
+
     private final ReadSession session;
-    private final List<HeldBatch> batches;
+    private final Deque<HeldBatch> batches;
     private final long committedEnd;
     private final int bytes;
+    private final ReadAccount.@Nullable Loan loan;
     private long nextOffset;
-    private int batchIndex;
+    private long shortage;
     private @Nullable RecordView next;
 
     ReadPush(
@@ -22,12 +36,32 @@ final class ReadPush {
             long fromOffset,
             long committedEnd,
             List<HeldBatch> batches,
-            int bytes) {
+            int bytes,
+            ReadAccount.@Nullable Loan loan) {
         this.session = session;
         this.nextOffset = fromOffset;
         this.committedEnd = committedEnd;
-        this.batches = batches;
+        this.batches = new ArrayDeque<>(batches);
         this.bytes = bytes;
+        this.loan = loan;
+    }
+
+    /** Stands for a push that was dropped for lack of memory. */
+    static ReadPush refused(ReadSession session, long neededBytes) {
+        ReadPush push = new ReadPush(session, -1, -1, List.of(), 0, null);
+        push.shortage = neededBytes;
+        return push;
+    }
+
+    /** Returns the memory without which the next batch cannot be read; 0 = none is missing. */
+    long shortage() {
+        return shortage;
+    }
+
+    void release() {
+        if (loan != null) {
+            loan.release();
+        }
     }
 
     ReadSession session() {
@@ -42,20 +76,40 @@ final class ReadPush {
         return bytes;
     }
 
-    /** Returns the offset after the last record. */
-    long endOffset() {
-        return batches.isEmpty() ? nextOffset : batches.get(batches.size() - 1).lastOffset() + 1;
+    /** Returns the first offset that was not passed yet. */
+    long nextOffset() {
+        return nextOffset;
     }
 
     /** Returns the next record without removing it; null after the last one. */
     @Nullable RecordView peek(BatchCodec codec) {
-        while (next == null && batchIndex < batches.size()) {
-            next = batches.get(batchIndex).recordFrom(nextOffset, codec);
+        while (next == null && !batches.isEmpty()) {
+            HeldBatch batch = batches.getFirst();
+            if (loan != null && batch.isPacked() && !unpack(batch, loan)) {
+                return null;
+            }
+            next = batch.recordFrom(nextOffset, codec);
             if (next == null) {
-                batchIndex++;
+                nextOffset = Math.max(nextOffset, batches.removeFirst().lastOffset() + 1);
             }
         }
         return next;
+    }
+
+    private boolean unpack(HeldBatch batch, ReadAccount.Loan payer) {
+        synchronized (UNPAID) {
+            // A codec that stays open would keep native memory for each reader.
+            try (BatchCodec codec = new BatchCodec()) {
+                long needed = (long) bytes + batch.unpack(nextOffset, codec, payer.largestBatch());
+                shortage = payer.covers(needed) ? 0 : needed;
+            } catch (BatchFormatException e) {
+                if (e.problem() != BatchProblem.UNCOMPRESSED_TOO_LARGE) {
+                    throw e;
+                }
+                shortage = TOO_LARGE;
+            }
+        }
+        return shortage == 0;
     }
 
     /** Removes and returns the record that {@link #peek} returns. */
@@ -65,8 +119,7 @@ final class ReadPush {
             throw new IllegalStateException("no record is left");
         }
         ReceivedMessage message =
-                new ReceivedMessage(
-                        session.source(), batches.get(batchIndex).leaderEpoch(), record);
+                new ReceivedMessage(session.source(), batches.getFirst().leaderEpoch(), record);
         nextOffset = message.offset() + 1;
         next = null;
         return message;

@@ -1,14 +1,18 @@
 package io.hadron.client.internal.consume;
 
+import io.hadron.client.ReadMemory;
 import io.hadron.client.Reader;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.client.StartAt;
+import io.hadron.client.UndecidedListener;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.StreamInfo;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
@@ -25,7 +29,10 @@ public final class ReadRequest implements ReaderBuilder {
     private StartAt start = StartAt.first();
     private int[] partitions = {};
     private int bufferBytes = 8 << 20;
-    private @Nullable ObjIntConsumer<String> skipped;
+    private final Map<Integer, StartAt> starts = new HashMap<>();
+    private long streamId;
+    private @Nullable ReadMemory memory;
+    private @Nullable UndecidedListener skipped;
 
     /**
      * Creates a request without settings.
@@ -41,6 +48,25 @@ public final class ReadRequest implements ReaderBuilder {
     @Override
     public ReaderBuilder from(StartAt at) {
         start = at;
+        return this;
+    }
+
+    @Override
+    public ReaderBuilder offsets(Map<Integer, Long> offsets) {
+        starts.clear();
+        offsets.forEach((partition, offset) -> starts.put(partition, StartAt.offset(offset)));
+        return this;
+    }
+
+    @Override
+    public ReaderBuilder streamId(long id) {
+        streamId = id;
+        return this;
+    }
+
+    @Override
+    public ReaderBuilder memory(ReadMemory shared) {
+        memory = shared;
         return this;
     }
 
@@ -61,6 +87,11 @@ public final class ReadRequest implements ReaderBuilder {
 
     @Override
     public ReaderBuilder skipUndecided(ObjIntConsumer<String> listener) {
+        return skipUndecided((id, partition, offset, records) -> listener.accept(id, records));
+    }
+
+    @Override
+    public ReaderBuilder skipUndecided(UndecidedListener listener) {
         skipped = listener;
         return this;
     }
@@ -89,7 +120,8 @@ public final class ReadRequest implements ReaderBuilder {
                 new StreamReader(
                         lane,
                         stream,
-                        start,
+                        new ReadSettings(
+                                start, Map.copyOf(starts), streamId, bufferBytes, memory, skipped),
                         wanted,
                         partitions.length == 0,
                         closed -> register.accept(closed, false));
@@ -97,7 +129,7 @@ public final class ReadRequest implements ReaderBuilder {
         int credit = Math.max(SMALLEST_CREDIT, bufferBytes / Math.max(1, wanted.length));
         try {
             Calls.await(
-                    CompletableFuture.supplyAsync(() -> reader.open(credit, skipped), lane.loop())
+                    CompletableFuture.supplyAsync(() -> reader.open(credit), lane.loop())
                             .thenCompose(opened -> opened));
         } catch (RuntimeException e) {
             reader.close();

@@ -11,6 +11,7 @@ import io.hadron.proto.frame.FrameException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One open channel of a reader on one partition. Unless noted otherwise, methods run on the event
@@ -19,10 +20,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ReadSession implements ChannelHandler {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** The objects of a push, beside its frame. */
+    private static final int PUSH_BYTES = 256;
+
     private final ReadChannel owner;
     private final Connection connection;
     private final AtomicInteger credit = new AtomicInteger();
     private long channel;
+    private ReadAccount.@Nullable Loan arriving;
+    private boolean channelClosed;
     private volatile boolean open = true;
 
     ReadSession(ReadChannel owner, Connection connection) {
@@ -49,8 +55,33 @@ final class ReadSession implements ChannelHandler {
         return owner.source();
     }
 
+    /**
+     * After a refusal the earlier pushes stay valid. The inbox acts on it when it has handed them
+     * out.
+     */
+    @Override
+    public boolean admits(int frameBytes) {
+        ReadAccount.Loan loan = owner.loan();
+        if (loan == null) {
+            return true;
+        }
+        long needed =
+                frameBytes > loan.largestBatch() ? ReadPush.TOO_LARGE : frameBytes + PUSH_BYTES;
+        if (needed != ReadPush.TOO_LARGE && loan.covers(needed)) {
+            arriving = loan;
+            return true;
+        }
+        loan.release();
+        closeChannel();
+        owner.inbox().offer(ReadPush.refused(this, needed));
+        return false;
+    }
+
     @Override
     public void pushed(Frame frame) throws FrameException {
+        if (arriving == null && !admits(frame.bytes().limit())) {
+            return;
+        }
         io.hadron.proto.wire.ReadPush header = frame.header(io.hadron.proto.wire.ReadPush.parser());
         if (header.getTransaction() != 0) {
             owner.undecided(header);
@@ -68,11 +99,14 @@ final class ReadSession implements ChannelHandler {
                                 header.getOffset(),
                                 header.getCommittedEnd(),
                                 batches,
-                                frame.payloadBytes()));
+                                frame.payloadBytes(),
+                                arriving));
+        arriving = null;
     }
 
     @Override
     public void ended(HadronException why) {
+        releaseArriving();
         if (open) {
             open = false;
             owner.lost(this, why);
@@ -89,7 +123,7 @@ final class ReadSession implements ChannelHandler {
             connection
                     .loop()
                     .execute(() -> {
-                        if (open) {
+                        if (open && !channelClosed) {
                             connection.credit(channel, given);
                         }
                     });
@@ -107,7 +141,7 @@ final class ReadSession implements ChannelHandler {
             connection
                     .loop()
                     .execute(() -> {
-                        connection.closeChannel(channel, CLOSE_TIMEOUT, () -> {});
+                        closeChannel();
                         owner.lost(
                                 this,
                                 HadronException.of(
@@ -120,7 +154,7 @@ final class ReadSession implements ChannelHandler {
     /** Ends the session from this side, since the node does not. */
     void abandon(HadronException why) {
         if (open) {
-            connection.closeChannel(channel, CLOSE_TIMEOUT, () -> {});
+            closeChannel();
             ended(why);
         }
     }
@@ -128,7 +162,33 @@ final class ReadSession implements ChannelHandler {
     void close() {
         if (open) {
             open = false;
+            closeChannel();
+        }
+    }
+
+    /** Ends the session, since there is no memory for its next batch. Any thread. */
+    void starved(long neededBytes) {
+        open = false;
+        connection
+                .loop()
+                .execute(() -> {
+                    closeChannel();
+                    owner.starved(this, neededBytes);
+                });
+    }
+
+    private void closeChannel() {
+        releaseArriving();
+        if (!channelClosed) {
+            channelClosed = true;
             connection.closeChannel(channel, CLOSE_TIMEOUT, () -> {});
+        }
+    }
+
+    private void releaseArriving() {
+        if (arriving != null) {
+            arriving.release();
+            arriving = null;
         }
     }
 }

@@ -3,8 +3,10 @@ package io.hadron.client.internal.consume;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.client.Message;
+import io.hadron.client.ReadMemory;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
+import io.hadron.client.UndecidedListener;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.StreamName;
@@ -19,8 +21,9 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,8 @@ final class StreamReader implements Reader {
 
     private final Lane lane;
     private final StreamName stream;
-    private final StartAt start;
+    private final ReadSettings settings;
+    private final @Nullable ReadAccount account;
     private final boolean readsAll;
     private final Runnable learn = this::learn;
     private final ReadInbox inbox;
@@ -41,7 +45,7 @@ final class StreamReader implements Reader {
     private @Nullable HadronException lastError;
     private volatile int[] partitions;
     private final Wait wait;
-    private @Nullable ObjIntConsumer<String> skipped;
+    private @Nullable Future<?> refreshing;
     private volatile boolean closing;
 
     /**
@@ -52,14 +56,16 @@ final class StreamReader implements Reader {
     StreamReader(
             Lane lane,
             StreamName stream,
-            StartAt start,
+            ReadSettings settings,
             int[] partitions,
             boolean readsAll,
             Consumer<StreamReader> onClose) {
         this.readsAll = readsAll;
         this.lane = lane;
         this.stream = stream;
-        this.start = start;
+        this.settings = settings;
+        ReadMemory memory = settings.memory();
+        this.account = memory == null ? null : new ReadAccount(memory, settings.bufferBytes());
         this.partitions = partitions;
         this.inbox = new ReadInbox(partitions.length);
         this.onClose = onClose;
@@ -74,15 +80,27 @@ final class StreamReader implements Reader {
         return stream;
     }
 
-    StartAt start() {
-        return start;
+    /** Returns an empty loan; null = the reader shares no memory. */
+    ReadAccount.@Nullable Loan loan() {
+        return account == null ? null : account.loan();
+    }
+
+    /** Ends the reader if it is bound to a stream that another one has replaced. */
+    boolean endsIfReplaced() {
+        StreamInfo known = lane.known(stream);
+        boolean replaced =
+                settings.streamId() != 0 && known != null && known.getId() != settings.streamId();
+        if (replaced) {
+            end(Failures.of(ErrorCode.UNKNOWN_STREAM, stream + " was deleted and created again"));
+        }
+        return replaced;
     }
 
     /**
      * Returns the start position for new partitions: all their records are newer than this reader.
      */
     StartAt startOfNew() {
-        return start instanceof StartAt.Time ? start : StartAt.first();
+        return settings.start() instanceof StartAt.Time ? settings.start() : StartAt.first();
     }
 
     ReadInbox inbox() {
@@ -90,12 +108,13 @@ final class StreamReader implements Reader {
     }
 
     boolean skipsUndecided() {
-        return skipped != null;
+        return settings.skipped() != null;
     }
 
     /** Reports that a partition has met an open transaction. */
     void undecided(int partition, io.hadron.proto.wire.ReadPush push) {
         String id = TransactionIds.text(push.getTransaction());
+        UndecidedListener skipped = settings.skipped();
         if (skipped == null) {
             lane.notices()
                     .tell(
@@ -112,7 +131,7 @@ final class StreamReader implements Reader {
             return;
         }
         try {
-            skipped.accept(id, push.getSkipped());
+            skipped.skipped(id, partition, push.getOffset(), push.getSkipped());
         } catch (RuntimeException e) {
             end(Calls.errorOf(e));
         }
@@ -122,24 +141,27 @@ final class StreamReader implements Reader {
      * Opens all partitions. Runs on the event loop; the future completes when all partitions are
      * open.
      */
-    CompletableFuture<Void> open(int creditBytes, @Nullable ObjIntConsumer<String> onSkipped) {
-        skipped = onSkipped;
+    CompletableFuture<Void> open(int creditBytes) {
         for (int i = 0; i < partitions.length; i++) {
+            StartAt start = settings.starts().getOrDefault(partitions[i], settings.start());
             channels.add(new ReadChannel(this, i, partitions[i], creditBytes, start));
         }
         channels.forEach(ReadChannel::start);
         if (readsAll) {
             lane.listen(stream, -1, learn);
-            lane.later(REFRESH_MS, this::refresh);
+            refreshLater();
             learn();
         }
-        lane.later(
-                lane.options().requestTimeout().toMillis(),
-                () -> {
-                    if (!ready.isDone()) {
-                        ready.completeExceptionally(lastError == null ? closed() : lastError);
-                    }
-                });
+        Future<?> timeout =
+                lane.loop()
+                        .schedule(
+                                () ->
+                                        ready.completeExceptionally(
+                                                lastError == null ? closed() : lastError),
+                                lane.options().requestTimeout().toMillis(),
+                                TimeUnit.MILLISECONDS);
+        // The timer would keep a short-lived reader in memory.
+        ready.whenComplete((done, failure) -> timeout.cancel(false));
         return ready;
     }
 
@@ -155,7 +177,9 @@ final class StreamReader implements Reader {
         partitions = IntStream.range(0, now).toArray();
         int credit = channels.get(0).creditBytes();
         for (int i = before; i < now; i++) {
-            ReadChannel added = new ReadChannel(this, i, i, credit, startOfNew());
+            ReadChannel added =
+                    new ReadChannel(
+                            this, i, i, credit, settings.starts().getOrDefault(i, startOfNew()));
             channels.add(added);
             added.start();
         }
@@ -166,8 +190,12 @@ final class StreamReader implements Reader {
         if (!closing) {
             lane.doubt(stream);
             lane.stream(stream).thenRun(learn);
-            lane.later(REFRESH_MS, this::refresh);
+            refreshLater();
         }
+    }
+
+    private void refreshLater() {
+        refreshing = lane.loop().schedule(this::refresh, REFRESH_MS, TimeUnit.MILLISECONDS);
     }
 
     void opened(int index) {
@@ -227,8 +255,14 @@ final class StreamReader implements Reader {
         if (!closing) {
             closing = true;
             inbox.end(closed());
+            if (account != null) {
+                account.close();
+            }
             lane.loop()
                     .execute(() -> {
+                        if (refreshing != null) {
+                            refreshing.cancel(false);
+                        }
                         lane.unlisten(stream, learn);
                         channels.forEach(ReadChannel::close);
                     });
