@@ -8,13 +8,9 @@ import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Starts;
 import io.hadron.client.internal.cluster.StreamName;
-import io.hadron.client.internal.net.Failures;
-import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ExplainRequest;
 import io.hadron.proto.wire.ExplainResponse;
-import io.hadron.proto.wire.MetadataRequest;
-import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.OffsetRequest;
 import io.hadron.proto.wire.OffsetResponse;
 import io.hadron.proto.wire.RecoverRequest;
@@ -96,16 +92,7 @@ final class StreamCalls {
     }
 
     List<StreamMetadata> metadata(List<String> streams) {
-        MetadataRequest.Builder request = MetadataRequest.newBuilder();
-        streams.forEach(stream -> request.addStreams(StreamName.parse(stream).toString()));
-        MetadataResponse response =
-                calls.call(Method.METADATA, request.build(), MetadataResponse.parser());
-        if (response.getUnknownCount() > 0) {
-            throw Failures.of(
-                    ErrorCode.UNKNOWN_STREAM,
-                    "there is no stream " + String.join(", ", response.getUnknownList()));
-        }
-        return FromWire.metadata(response);
+        return FromWire.metadata(calls.metadata(streams));
     }
 
     Recovery recover(String stream, int partition, String node, boolean acceptLoss, String reason) {

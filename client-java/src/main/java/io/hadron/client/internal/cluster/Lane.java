@@ -171,9 +171,10 @@ public final class Lane {
         return links.node(nodeId);
     }
 
-    /** Learns the addresses of the nodes from a response. */
+    /** Learns the addresses of the nodes, and changes of cached streams, from a response. */
     public void learn(MetadataResponse response) {
         metadata.learnNodes(response);
+        metadata.learnStreams(response);
     }
 
     /** Returns the stream's metadata, from the cache or from a node. */

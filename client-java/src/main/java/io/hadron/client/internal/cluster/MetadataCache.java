@@ -84,6 +84,16 @@ final class MetadataCache {
         }
     }
 
+    /** Updates the streams that are cached. */
+    void learnStreams(MetadataResponse response) {
+        for (StreamInfo info : response.getStreamsList()) {
+            StreamEntry entry = streams.get(new StreamName(info.getNamespace(), info.getName()));
+            if (entry != null) {
+                entry.learn(info);
+            }
+        }
+    }
+
     /** Learns the nodes' addresses from a response, unless a newer response was already seen. */
     void learnNodes(MetadataResponse response) {
         if (response.getVersion() < nodesVersion) {

@@ -138,7 +138,7 @@ final class StreamEntry {
         tell(null);
     }
 
-    private void learn(StreamInfo news) {
+    void learn(StreamInfo news) {
         StreamInfo before = info;
         doubtful = false;
         if (before == null || Long.compareUnsigned(news.getId(), before.getId()) > 0) {
