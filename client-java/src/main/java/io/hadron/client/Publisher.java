@@ -46,6 +46,16 @@ public interface Publisher extends AutoCloseable {
      */
     CompletableFuture<Receipt> publishAsync(Event event);
 
+    /**
+     * Checks an event's size, headers, time and id against the rules of the stream, without
+     * publishing it. Interceptors do not run.
+     *
+     * @throws HadronException.Invalid if the stream would refuse the event
+     */
+    default void check(Event event) {
+        throw new UnsupportedOperationException("this publisher cannot check events");
+    }
+
     /** Returns a view of this publisher whose methods return futures. */
     AsyncPublisher async();
 

@@ -19,6 +19,9 @@ public record BatchLimits(
     /** The largest record size that can be configured: 100 MiB. */
     public static final int LARGEST_RECORD_BYTES = 100 * 1024 * 1024;
 
+    /** The number of headers that nodes accept for one record. */
+    public static final int MOST_HEADERS = 1_000;
+
     public BatchLimits {
         requirePositive(maxBatchBytes, "maxBatchBytes");
         requirePositive(maxRecordBytes, "maxRecordBytes");

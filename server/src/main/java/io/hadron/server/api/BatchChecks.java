@@ -34,7 +34,6 @@ final class BatchChecks {
 
     private static final int LEAST_UNCOMPRESSED = 16 << 20;
     private static final int MAX_RECORDS = 1_000_000;
-    private static final int MAX_HEADERS = 1_000;
 
     /** First id of the broker's own producers, which partitions never forget. */
     private static final long FIRST_INTERNAL_PRODUCER = 1L << 62;
@@ -176,7 +175,7 @@ final class BatchChecks {
                 recordBytes + RECORD_OVERHEAD,
                 Math.max(batchBytes, LEAST_UNCOMPRESSED),
                 MAX_RECORDS,
-                MAX_HEADERS);
+                BatchLimits.MOST_HEADERS);
     }
 
     private static BatchInfo info(BatchSummary batch, boolean transactional) throws RequestFailure {

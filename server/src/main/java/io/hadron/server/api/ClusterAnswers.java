@@ -4,6 +4,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
@@ -99,7 +100,9 @@ final class ClusterAnswers {
                                                 stream.spec().maxRecordSize().bytes()));
         Duration kept = stream.spec().retention().time();
         info.setRetentionMs(kept == null ? 0 : kept.toMillis());
-        info.setOutTable(stream.spec().dedupe() != null);
+        Dedupe dedupe = stream.spec().dedupe();
+        info.setOutTable(dedupe != null)
+                .setIntegerIds(dedupe != null && dedupe.ids() == Dedupe.IdKind.INTEGER);
         for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
             info.addPartitions(
                     PartitionInfo.newBuilder()

@@ -75,6 +75,11 @@ public final class LazyPublisher implements Publisher {
     }
 
     @Override
+    public void check(Event event) {
+        open().check(event);
+    }
+
+    @Override
     public AsyncPublisher async() {
         return new AsyncPublisher() {
             @Override

@@ -12,9 +12,11 @@ import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.text.UriText;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.batch.BatchLimits;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordTime;
 import io.hadron.proto.batch.ReservedHeaders;
+import io.hadron.proto.wire.StreamInfo;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +69,37 @@ public final class RecordRules {
                             + "\" and no key. If that text is meant as the key, use Event.record(key, value)");
         }
         return headers;
+    }
+
+    /** Throws if the publisher or the leader would refuse the event for its contents. */
+    void check(Event event, StreamLimits limits, StreamInfo stream) {
+        List<RecordHeader> headers = headersOf(event);
+        byte[] key = event.key();
+        byte[] value = event.value();
+        checkedSize(
+                limits, key == null ? 0 : key.length, value == null ? 0 : value.length, headers);
+        timeOf(event, limits);
+        if (headers.size() > BatchLimits.MOST_HEADERS) {
+            throw refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "a record has at most " + BatchLimits.MOST_HEADERS + " headers");
+        }
+        if (stream.getOutTable() && headers.stream().noneMatch(header -> isId(header, stream))) {
+            throw refused(
+                    ErrorCode.INVALID_ID,
+                    "it is an OutTable, and needs an id that is "
+                            + (stream.getIntegerIds()
+                                    ? "an integer from 0 to 2^63 - 2"
+                                    : "not empty"));
+        }
+    }
+
+    private static boolean isId(RecordHeader header, StreamInfo stream) {
+        byte[] id = header.value();
+        return header.key().equals(ReservedHeaders.ID)
+                && id != null
+                && id.length > 0
+                && (!stream.getIntegerIds() || ReservedHeaders.number(ByteBuffer.wrap(id)) >= 0);
     }
 
     private void checkNames(List<RecordHeader> headers) {

@@ -30,6 +30,7 @@ final class StreamLayout {
     private final Runnable changed = this::changed;
     private volatile PartitionSender[] senders;
     private volatile StreamLimits limits;
+    private volatile StreamInfo known;
     private PartitionSender @Nullable [] leaving;
     private boolean closed;
 
@@ -38,6 +39,7 @@ final class StreamLayout {
         this.maxBatchBytes = maxBatchBytes;
         this.senders = senders(Math.max(1, info.getPartitionsCount()), identity);
         this.limits = limits(info);
+        this.known = info;
     }
 
     /** Starts to follow changes of the stream, and applies those made since the constructor ran. */
@@ -54,6 +56,11 @@ final class StreamLayout {
     /** Any thread. */
     StreamLimits limits() {
         return limits;
+    }
+
+    /** Any thread. */
+    StreamInfo info() {
+        return known;
     }
 
     private StreamLimits limits(StreamInfo info) {
@@ -74,6 +81,7 @@ final class StreamLayout {
             return;
         }
         limits = limits(info);
+        known = info;
         int partitions = info.getPartitionsCount();
         if (leaving == null && partitions > 0 && partitions != senders.length) {
             PartitionSender[] before = senders;

@@ -83,6 +83,11 @@ public final class StreamPublisher implements Publisher {
     }
 
     @Override
+    public void check(Event event) {
+        rules.check(event, layout.limits(), layout.info());
+    }
+
+    @Override
     public AsyncPublisher async() {
         return new AsyncPublisher() {
             @Override
