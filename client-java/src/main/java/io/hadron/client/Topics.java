@@ -2,6 +2,7 @@ package io.hadron.client;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Messages that are delivered at most once, to those who listen at that moment, and are never
@@ -29,6 +30,15 @@ public interface Topics {
     void flush();
 
     /**
+     * Sends one message, and waits until a node has taken it. Unlike {@link #flush}, it fails only
+     * for this message. It may overtake messages that wait in the background.
+     */
+    default void send(String topic, Event event) {
+        publish(topic, event);
+        flush();
+    }
+
+    /**
      * Gets every message of the matching topics, from the return of this call on. The handler is
      * called for one message at a time.
      */
@@ -39,6 +49,17 @@ public interface Topics {
      * subscriptions with this pattern and queue name.
      */
     Subscription subscribe(String pattern, String queue, TopicHandler handler);
+
+    /**
+     * Subscribes with messages that wait in this memory. While it has no room, they are {@link
+     * TopicMessage#dropped dropped}.
+     *
+     * @param queue null = this subscription gets all messages
+     */
+    default Subscription subscribe(
+            String pattern, @Nullable String queue, ReadMemory memory, TopicHandler handler) {
+        throw new UnsupportedOperationException("this client cannot share memory");
+    }
 
     /**
      * Answers the requests on the matching topics, one at a time. Each request goes to one of all

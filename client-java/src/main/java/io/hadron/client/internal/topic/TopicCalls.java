@@ -2,6 +2,7 @@ package io.hadron.client.internal.topic;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
+import io.hadron.client.ReadMemory;
 import io.hadron.client.Responder;
 import io.hadron.client.Subscription;
 import io.hadron.client.TopicHandler;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The topics of one client. Thread-safe. */
 public final class TopicCalls implements Topics {
@@ -52,20 +54,44 @@ public final class TopicCalls implements Topics {
     }
 
     @Override
+    public void send(String topic, Event event) {
+        lane.refuseOnClientThread("send(topic, event)");
+        requireOpen();
+        Calls.await(
+                new TopicSending(
+                                lane, link, TopicRules.topic(topic), TopicRules.single(lane, event))
+                        .start());
+    }
+
+    @Override
     public Subscription subscribe(String pattern, TopicHandler handler) {
-        return subscribe(TopicOpenRequest.newBuilder().setPattern(pattern), handler);
+        return subscribe(TopicOpenRequest.newBuilder().setPattern(pattern), null, handler);
     }
 
     @Override
     public Subscription subscribe(String pattern, String queue, TopicHandler handler) {
         return subscribe(
                 TopicOpenRequest.newBuilder().setPattern(pattern).setQueue(TopicRules.topic(queue)),
+                null,
                 handler);
     }
 
-    private Subscription subscribe(TopicOpenRequest.Builder request, TopicHandler handler) {
+    @Override
+    public Subscription subscribe(
+            String pattern, @Nullable String queue, ReadMemory memory, TopicHandler handler) {
+        return subscribe(
+                TopicOpenRequest.newBuilder()
+                        .setPattern(pattern)
+                        .setQueue(queue == null ? "" : TopicRules.topic(queue)),
+                memory,
+                handler);
+    }
+
+    private Subscription subscribe(
+            TopicOpenRequest.Builder request, @Nullable ReadMemory memory, TopicHandler handler) {
         return open(
                 request.build(),
+                memory,
                 message -> {
                     handler.handle(message);
                     return null;
@@ -76,16 +102,25 @@ public final class TopicCalls implements Topics {
     public Subscription respond(String pattern, Responder responder) {
         return open(
                 TopicOpenRequest.newBuilder().setPattern(pattern).setResponds(true).build(),
+                null,
                 responder::reply);
     }
 
-    private Subscription open(TopicOpenRequest request, TopicDispatcher.Receiver receiver) {
+    private Subscription open(
+            TopicOpenRequest request,
+            @Nullable ReadMemory memory,
+            TopicDispatcher.Receiver receiver) {
         TopicRules.pattern(request.getPattern());
         lane.refuseOnClientThread("subscribing");
         requireOpen();
         TopicSubscription subscription =
                 new TopicSubscription(
-                        lane, link, request, receiver, ended -> register.accept(ended, false));
+                        lane,
+                        link,
+                        request,
+                        memory,
+                        receiver,
+                        ended -> register.accept(ended, false));
         register.accept(subscription, true);
         boolean lazy = lane.options().lazy();
         CompletableFuture<Void> opened =

@@ -57,6 +57,11 @@ final class TopicChannel {
                                 Method.TOPIC_REPLY, header.build(), payload, TIMEOUT, IGNORED));
     }
 
+    /** Returns the credit of messages that no handler gets. Event loop only. */
+    void dropped(int bytes) {
+        connection.credit(id, bytes);
+    }
+
     void handled(int bytes) {
         handledBytes += bytes;
     }

@@ -1,6 +1,7 @@
 package io.hadron.client.internal.topic;
 
 import io.hadron.client.Event;
+import io.hadron.client.ReadMemory;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.internal.cluster.HandlerWatch;
 import io.hadron.client.internal.cluster.Lane;
@@ -29,12 +30,16 @@ final class TopicDispatcher {
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
     private static final long HANDLER_SECONDS = 60;
 
+    /** The objects of a decoded message. */
+    private static final long MESSAGE_BYTES = 192;
+
     /** The time for the buffer of a closing subscriber without a queue. It may be far behind. */
     private static final long SUBSCRIBER_SECONDS = 2;
 
     private final Lane lane;
     private final String pattern;
     private final Reports reports;
+    private final @Nullable ReadMemory memory;
     private final Receiver receiver;
     private final ExecutorService handler;
     private final HandlerWatch watch;
@@ -43,6 +48,9 @@ final class TopicDispatcher {
 
     /** True if buffered messages are skipped. */
     private volatile boolean dropping;
+
+    /** Messages that found no memory since the last buffered push. Event loop only. */
+    private long refused;
 
     /** Handler's thread only. */
     private long dropped;
@@ -57,11 +65,13 @@ final class TopicDispatcher {
     TopicDispatcher(
             Lane lane,
             String pattern,
+            @Nullable ReadMemory memory,
             Receiver receiver,
             Reports reports,
             CompletableFuture<Void> ended) {
         this.lane = lane;
         this.pattern = pattern;
+        this.memory = memory;
         this.receiver = receiver;
         this.reports = reports;
         this.handler = Executors.newSingleThreadExecutor(Workers.threads("hadron-topic"));
@@ -70,11 +80,40 @@ final class TopicDispatcher {
     }
 
     void offer(TopicChannel from, TopicPush push, List<ByteBuffer> batches) {
-        Buffered buffered = new Buffered(this, from, push, batches, System.nanoTime());
+        if (memory != null && !memory.tryTake(heapBytes(batches))) {
+            refused += push.getDropped();
+            for (ByteBuffer batch : batches) {
+                refused += BatchView.of(batch.slice(), 0).recordCount();
+            }
+            from.dropped(batches.stream().mapToInt(ByteBuffer::remaining).sum());
+            return;
+        }
+        TopicPush counted =
+                refused == 0
+                        ? push
+                        : push.toBuilder().setDropped(push.getDropped() + refused).build();
+        refused = 0;
+        Buffered buffered = new Buffered(this, from, counted, batches, System.nanoTime());
         try {
             handler.execute(buffered);
         } catch (RejectedExecutionException e) {
             buffered.skip(); // an older node sends until the channel closes
+        }
+    }
+
+    private static long heapBytes(List<ByteBuffer> batches) {
+        long bytes = 0;
+        for (ByteBuffer batch : batches) {
+            bytes +=
+                    batch.remaining()
+                            + MESSAGE_BYTES * BatchView.of(batch.slice(), 0).recordCount();
+        }
+        return bytes;
+    }
+
+    private void release(List<ByteBuffer> batches) {
+        if (memory != null) {
+            memory.give(heapBytes(batches));
         }
     }
 
@@ -155,10 +194,15 @@ final class TopicDispatcher {
             implements Runnable {
         @Override
         public void run() {
-            to.handle(from, push, batches, arrivedNanos);
+            try {
+                to.handle(from, push, batches, arrivedNanos);
+            } finally {
+                to.release(batches);
+            }
         }
 
         void skip() {
+            to.release(batches);
             for (ByteBuffer batch : batches) {
                 to.skip(from, push.getToken(), BatchView.of(batch.slice(), 0).recordCount());
             }

@@ -1,6 +1,7 @@
 package io.hadron.client.internal.topic;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.ReadMemory;
 import io.hadron.client.Subscription;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.HandlerOwner;
@@ -49,13 +50,15 @@ final class TopicSubscription implements Subscription, HandlerOwner {
             Lane lane,
             TopicLink link,
             TopicOpenRequest request,
+            @Nullable ReadMemory memory,
             TopicDispatcher.Receiver receiver,
             Consumer<TopicSubscription> onClose) {
         this.lane = lane;
         this.link = link;
         this.request = request;
         this.onClose = onClose;
-        this.dispatcher = new TopicDispatcher(lane, request.getPattern(), receiver, reports, ended);
+        this.dispatcher =
+                new TopicDispatcher(lane, request.getPattern(), memory, receiver, reports, ended);
     }
 
     /** Subscribes, with retries. Runs on the event loop. */
