@@ -1,5 +1,6 @@
 package io.hadron.operations.data;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -9,6 +10,7 @@ import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Spelling;
 import io.hadron.core.model.TimeText;
 import io.hadron.operations.Json;
+import io.hadron.proto.batch.BatchLimits;
 import io.hadron.proto.batch.RecordHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +20,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,37 +52,40 @@ public final class EventJson {
     private static final List<String> IGNORED =
             List.of("stream", "partition", "offset", "term", "attempt");
 
-    private final String line;
-    private final JsonParser in;
-    private final Map<String, Part> fields = new LinkedHashMap<>();
-    private final List<RecordHeader> headers = new ArrayList<>();
-
     /**
-     * A value in the line.
-     *
-     * @param first the first token: null, a string, or other JSON
-     * @param text the decoded string, or the JSON as it is written
+     * Fields that describe a record are decoded to strings and trees, which are many times larger
+     * than their text.
      */
-    private record Part(JsonToken first, String text) {
-        boolean isNull() {
-            return first == JsonToken.VALUE_NULL;
-        }
+    private static final int MOST_SMALL_FIELD_BYTES = 128 << 10;
 
-        boolean isText() {
-            return first == JsonToken.VALUE_STRING;
-        }
-    }
+    private final JsonFactory parsers;
+    private final byte[] input;
+    private final int from;
+    private final JsonParser in;
+    private final Map<String, JsonSlice> fields = new LinkedHashMap<>();
+    private final List<Map.Entry<String, JsonSlice>> headers = new ArrayList<>();
 
-    private EventJson(String line, JsonParser in) {
-        this.line = line;
+    private EventJson(JsonFactory parsers, byte[] input, int from, JsonParser in) {
+        this.parsers = parsers;
+        this.input = input;
+        this.from = from;
         this.in = in;
     }
 
     public static Event parse(String text) {
+        byte[] line = utf8("value", text);
+        return parse(JsonSlice.parsers(), line, 0, line.length);
+    }
+
+    /** Parses one line of the input, with {@link JsonSlice#parsers}. */
+    public static Event parse(JsonFactory parsers, byte[] input, int from, int to) {
+        if (!Utf8.isValid(input, from, to)) {
+            throw new IllegalArgumentException(Events.NOT_UTF8);
+        }
         // The output of sub -o json is an array with one record per line, so drop the comma.
-        String line = text.endsWith("},") ? text.substring(0, text.length() - 1) : text;
-        try (JsonParser in = Json.parser(line)) {
-            EventJson json = new EventJson(line, in);
+        boolean comma = to - from > 1 && input[to - 2] == '}' && input[to - 1] == ',';
+        try (JsonParser in = parsers.createParser(input, from, to - from - (comma ? 1 : 0))) {
+            EventJson json = new EventJson(parsers, input, from, in);
             json.read();
             return json.event();
         } catch (JsonProcessingException e) {
@@ -115,14 +119,15 @@ public final class EventJson {
         }
     }
 
-    private Part part() throws IOException {
-        JsonToken first = in.currentToken();
-        if (!first.isStructStart()) {
-            return new Part(first, in.getText());
+    private JsonSlice part() throws IOException {
+        return JsonSlice.at(in, input, from);
+    }
+
+    private static String small(String field, JsonSlice part) {
+        if (part.length() > MOST_SMALL_FIELD_BYTES) {
+            throw new IllegalArgumentException("the field " + field + " is longer than 128 KiB");
         }
-        int begin = (int) in.currentTokenLocation().getCharOffset();
-        in.skipChildren();
-        return new Part(first, line.substring(begin, (int) in.currentLocation().getCharOffset()));
+        return part.text(field);
     }
 
     private void readHeaders() throws IOException {
@@ -135,24 +140,30 @@ public final class EventJson {
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String name = in.currentName();
             if (in.nextToken() != JsonToken.START_ARRAY) {
-                headers.add(header(name, part()));
+                addHeader(name);
                 continue;
             }
             while (in.nextToken() != JsonToken.END_ARRAY) {
-                headers.add(header(name, part()));
+                addHeader(name);
             }
         }
     }
 
-    private static RecordHeader header(String name, Part value) throws IOException {
-        if (value.first() == JsonToken.START_OBJECT) {
-            String base64 = Json.text(Json.parse(value.text()), RecordJson.BASE64);
-            if (base64 != null) {
-                return new RecordHeader(name, decode("headers." + name, base64));
-            }
+    private void addHeader(String name) throws IOException {
+        if (headers.size() == BatchLimits.MOST_HEADERS) {
+            throw new IllegalArgumentException(
+                    "a record has at most " + BatchLimits.MOST_HEADERS + " headers");
         }
-        return new RecordHeader(
-                name, value.isNull() ? null : utf8("headers." + name, value.text()));
+        headers.add(Map.entry(name, part()));
+    }
+
+    private RecordHeader header(String name, JsonSlice value) throws IOException {
+        String field = "headers." + name;
+        JsonSlice base64 = value.field(RecordJson.BASE64, parsers);
+        if (base64 != null && base64.isText()) {
+            return new RecordHeader(name, base64.base64(field));
+        }
+        return new RecordHeader(name, value.isNull() ? null : value.bytes(field));
     }
 
     private Event event() throws IOException {
@@ -163,12 +174,12 @@ public final class EventJson {
         for (RecordHeader header : inOrder()) {
             event = event.header(header.key(), header.value());
         }
-        Part id = fields.get("id");
+        JsonSlice id = fields.get("id");
         if (id != null && !id.isNull()) {
-            if (id.first().isStructStart()) {
+            if (id.isContainer()) {
                 throw new IllegalArgumentException("the field id must be a number or a text");
             }
-            event = event.id(new String(utf8("id", id.text()), StandardCharsets.UTF_8));
+            event = event.id(small("id", id));
         }
         long timestamp = timestamp();
         if (timestamp < Event.NOW) {
@@ -182,17 +193,24 @@ public final class EventJson {
      * has changed {@code value} since.
      */
     private byte @Nullable [] value() throws IOException {
-        Part exact = fields.get(VALUE_TEXT);
-        Part value = fields.get("value");
+        JsonSlice exact = fields.get(VALUE_TEXT);
+        JsonSlice value = fields.get("value");
         if (exact == null || value == null) {
             return bytes("value");
         }
-        String embedded = value.isText() ? Json.quoted(value.text()) : value.text();
+        byte[] embedded = value.written();
+        if (!exact.isText()) {
+            return embedded;
+        }
+        byte[] text = exact.bytes(VALUE_TEXT);
         boolean same =
-                exact.isText()
-                        && Json.parse(exact.text())
-                                .equals(EventJson::compareByValue, Json.parse(embedded));
-        return utf8("value", same ? exact.text() : embedded);
+                Math.max(text.length, embedded.length) > MOST_SMALL_FIELD_BYTES
+                        ? JsonSlice.sameTokens(parsers, text, embedded)
+                        : Json.parse(new String(text, StandardCharsets.UTF_8))
+                                .equals(
+                                        EventJson::compareByValue,
+                                        Json.parse(new String(embedded, StandardCharsets.UTF_8)));
+        return same ? text : embedded;
     }
 
     /** Returns 0 for equal values. Embedding may change the spelling of a number. */
@@ -204,19 +222,19 @@ public final class EventJson {
     }
 
     private byte @Nullable [] bytes(String field) {
-        Part part = fields.get(field);
+        JsonSlice part = fields.get(field);
         if (part == null || part.isNull()) {
             return null;
         }
-        Part encoding = fields.get(field + "Encoding");
+        JsonSlice encoding = fields.get(field + "Encoding");
         if (encoding == null || encoding.isNull()) {
-            return utf8(field, part.text());
+            return part.bytes(field);
         }
-        if (!encoding.text().equals(RecordJson.BASE64)) {
-            throw new IllegalArgumentException(
-                    field + "Encoding can only be base64, not " + encoding.text());
+        String name = small(field + "Encoding", encoding);
+        if (!name.equals(RecordJson.BASE64)) {
+            throw new IllegalArgumentException(field + "Encoding can only be base64, not " + name);
         }
-        return decode(field, part.text());
+        return part.base64(field);
     }
 
     /**
@@ -224,13 +242,16 @@ public final class EventJson {
      * with other names in between, so the field {@code headerOrder} does.
      */
     private List<RecordHeader> inOrder() throws IOException {
-        Part order = fields.get(HEADER_ORDER);
-        if (order == null) {
-            return headers;
+        List<RecordHeader> rest = new ArrayList<>(headers.size());
+        for (Map.Entry<String, JsonSlice> header : headers) {
+            rest.add(header(header.getKey(), header.getValue()));
         }
-        List<RecordHeader> rest = new ArrayList<>(headers);
+        JsonSlice order = fields.get(HEADER_ORDER);
+        if (order == null) {
+            return rest;
+        }
         List<RecordHeader> sorted = new ArrayList<>();
-        for (var name : Json.parse(order.text())) {
+        for (var name : Json.parse(small(HEADER_ORDER, order))) {
             for (RecordHeader header : rest) {
                 if (header.key().equals(name.asText())) {
                     sorted.add(header);
@@ -245,14 +266,15 @@ public final class EventJson {
 
     /** Returns milliseconds since 1970, or -1 for the time of publishing. */
     private long timestamp() {
-        Part time = fields.get("timestamp");
-        if (time == null || time.isNull() || time.text().equals("-1")) {
+        JsonSlice part = fields.get("timestamp");
+        String time = part == null || part.isNull() ? "-1" : small("timestamp", part);
+        if (time.equals("-1")) {
             return Event.NOW;
         }
         // sub writes exact milliseconds, even for old records, so take the number as it is.
-        return fields.containsKey("offset") && time.text().matches("[0-9]{1,18}")
-                ? Long.parseLong(time.text())
-                : millis(time.text());
+        return fields.containsKey("offset") && time.matches("[0-9]{1,18}")
+                ? Long.parseLong(time)
+                : millis(time);
     }
 
     /** Parses a time of the input. Without a zone it is in UTC. */
@@ -267,14 +289,6 @@ public final class EventJson {
         return time.matches("[0-9]{1,18}")
                 ? TimeText.epochMs(Long.parseLong(time))
                 : TimeText.parse(time, ZoneOffset.UTC).toEpochMilli();
-    }
-
-    private static byte[] decode(String field, String text) {
-        try {
-            return Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("the field " + field + " is not Base64", e);
-        }
     }
 
     public static byte[] utf8(String field, String text) {

@@ -87,7 +87,7 @@ public interface EventSource {
             @Override
             public @Nullable Event next() {
                 byte[] line = read(lines);
-                while (line != null && skipBlank && isBlank(line)) {
+                while (line != null && skipBlank && isBlank(line, 0, line.length)) {
                     line = read(lines);
                 }
                 position = lines.line() + (line == null ? 1 : 0);
@@ -147,14 +147,15 @@ public interface EventSource {
      * Returns whether the line contains no record. This includes the brackets of a JSON array with
      * one element per line.
      */
-    private static boolean isBlank(byte[] line) {
-        if (line.length == 1 && (line[0] == '[' || line[0] == ']')) {
+    static boolean isBlank(byte[] input, int from, int to) {
+        if (to - from == 1 && (input[from] == '[' || input[from] == ']')) {
             return true;
         }
-        if (line.length == 2 && line[0] == '[' && line[1] == ']') {
+        if (to - from == 2 && input[from] == '[' && input[from + 1] == ']') {
             return true;
         }
-        for (byte one : line) {
+        for (int at = from; at < to; at++) {
+            byte one = input[at];
             if (one != ' ' && one != '\t' && one != '\r') {
                 return false;
             }

@@ -13,19 +13,6 @@ public final class Events {
 
     private Events() {}
 
-    /**
-     * Parses a line of NDJSON.
-     *
-     * @throws IllegalArgumentException if the line is no record
-     */
-    public static Event ofJsonLine(byte[] line) {
-        String text = RecordJson.text(line);
-        if (text == null) {
-            throw new IllegalArgumentException(NOT_UTF8);
-        }
-        return EventJson.parse(text);
-    }
-
     /** A record that has a type keeps it. The publisher adds the other attributes. */
     public static Event cloudEvent(Event record, String type) {
         Event event = record.asCloudEvent();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Event;
+import io.hadron.operations.Json;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,23 @@ class EventJsonTest {
         assertThat(value("{\"value\":\"a\",\"valueText\":\"\\\"a\\\"\"}")).isEqualTo("\"a\"");
         String changed = "{\"value\":{\"a\":2},\"valueText\":\"{\\n\\\"a\\\":1}\"}";
         assertThat(value(changed)).isEqualTo("{\"a\":2}");
+    }
+
+    @Test
+    void escapesAreDecoded() {
+        assertThat(
+                        value(
+                                "{\"value\":\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u0000\\u00E4\\u20ac\\ud83d\\ude00ö\\\\\"}"))
+                .isEqualTo("\"\\/\b\f\n\r\t\0ä€😀ö\\");
+    }
+
+    @Test
+    void aLargeValueKeepsItsTextUnlessItWasChanged() {
+        String text = "[" + "1e1, \"a\",\n".repeat(30_000) + "\"z\"]";
+        String embedded = "[" + "10,\"a\",".repeat(30_000);
+        String line = "{\"valueText\":" + Json.quoted(text) + ",\"value\":" + embedded;
+        assertThat(value(line + "\"z\"]}")).isEqualTo(text);
+        assertThat(value(line + "\"y\"]}")).isEqualTo(embedded + "\"y\"]");
     }
 
     @Test
