@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Delivery;
 import io.hadron.client.Message;
 import io.hadron.operations.Json;
+import io.hadron.operations.LazyJson;
 import io.hadron.proto.batch.RecordHeader;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -24,7 +26,11 @@ import org.jspecify.annotations.Nullable;
 public final class RecordJson {
     static final String BASE64 = "base64";
 
+    private static final int LAZY_BYTES = 2 << 10;
+    private static final int MOST_LAZILY_EMBEDDED = 128 << 10;
+
     private final boolean jsonValues;
+    private final boolean lazy;
 
     /**
      * Creates a converter.
@@ -32,7 +38,20 @@ public final class RecordJson {
      * @param jsonValues whether to embed JSON values instead of quoting them
      */
     public RecordJson(boolean jsonValues) {
+        this(jsonValues, false);
+    }
+
+    private RecordJson(boolean jsonValues, boolean lazy) {
         this.jsonValues = jsonValues;
+        this.lazy = lazy;
+    }
+
+    /**
+     * Returns a converter that makes no copy of large contents, and embeds no value above 128 KiB.
+     * Its trees are only good for {@link Json#write}.
+     */
+    public static RecordJson forWriting(boolean jsonValues) {
+        return new RecordJson(jsonValues, true);
     }
 
     public ObjectNode of(Message message) {
@@ -43,8 +62,8 @@ public final class RecordJson {
                         .put("offset", message.offset())
                         .put("term", message.term())
                         .put("timestamp", message.timestamp());
-        putBytes(node, "key", message.key());
-        putValue(node, message.value());
+        putBytes(node, "key", message.keyBuffer());
+        putValue(node, message);
         node.set("headers", headers(message));
         putHeaderOrder(node, message.headers());
         node.put("attempt", message instanceof Delivery delivery ? delivery.attempt() : 0);
@@ -56,11 +75,17 @@ public final class RecordJson {
      * return the same bytes, for instance for a quoted string, the field {@code valueText} has the
      * exact text.
      */
-    private void putValue(ObjectNode node, byte @Nullable [] value) {
-        String text = jsonValues && value != null ? text(value) : null;
+    private void putValue(ObjectNode node, Message message) {
+        ByteBuffer content = message.valueBuffer();
+        boolean embeds =
+                jsonValues
+                        && content != null
+                        && (!lazy || content.remaining() <= MOST_LAZILY_EMBEDDED);
+        byte[] value = embeds ? message.value() : null;
+        String text = value == null ? null : text(value);
         JsonNode parsed = text == null ? null : parse(text);
         if (text == null || parsed == null) {
-            putBytes(node, "value", value);
+            putBytes(node, "value", content);
             return;
         }
         boolean oneLine = text.indexOf('\n') < 0 && text.indexOf('\r') < 0;
@@ -81,18 +106,41 @@ public final class RecordJson {
         }
     }
 
-    static void putBytes(ObjectNode node, String field, byte @Nullable [] bytes) {
-        String text = bytes == null ? null : text(bytes);
-        if (bytes == null || text != null) {
-            node.put(field, text);
+    private void putBytes(ObjectNode node, String field, @Nullable ByteBuffer content) {
+        if (content == null) {
+            node.putNull(field);
+            return;
+        }
+        ByteBuffer heap =
+                content.hasArray()
+                        ? content
+                        : ByteBuffer.allocate(content.remaining()).put(content.duplicate()).flip();
+        byte[] bytes = heap.array();
+        int from = heap.arrayOffset() + heap.position();
+        int length = heap.remaining();
+        boolean isText = Utf8.isValid(bytes, from, from + length);
+        if (lazy && length > LAZY_BYTES) {
+            node.set(
+                    field,
+                    isText
+                            ? LazyJson.of((out, _) -> out.writeUTF8String(bytes, from, length))
+                            : LazyJson.of((out, _) -> out.writeBinary(bytes, from, length)));
         } else {
-            node.put(field, Base64.getEncoder().encodeToString(bytes));
+            node.put(
+                    field,
+                    isText
+                            ? new String(bytes, from, length, StandardCharsets.UTF_8)
+                            : Base64.getEncoder()
+                                    .encodeToString(
+                                            Arrays.copyOfRange(bytes, from, from + length)));
+        }
+        if (!isText) {
             node.put(field + "Encoding", BASE64);
         }
     }
 
     /** Returns the headers by name. A repeated name has an array of values. */
-    private static ObjectNode headers(Message message) {
+    private ObjectNode headers(Message message) {
         ObjectNode headers = Json.object();
         for (RecordHeader header : message.headers()) {
             JsonNode value = header(header.value());
@@ -110,7 +158,7 @@ public final class RecordJson {
 
     /**
      * Adds the order of the headers if a name repeats with other names in between, since an object
-     * cannot express that.
+     * cannot express that. JavaScript also loses the order if a name is a number.
      */
     private static void putHeaderOrder(ObjectNode node, List<RecordHeader> headers) {
         Set<String> seen = new HashSet<>();
@@ -119,6 +167,7 @@ public final class RecordJson {
         for (RecordHeader header : headers) {
             apart |= !seen.add(header.key()) && !header.key().equals(last);
             last = header.key();
+            apart |= headers.size() > 1 && isNumber(last);
         }
         if (apart) {
             ArrayNode order = node.putArray(EventJson.HEADER_ORDER);
@@ -126,13 +175,18 @@ public final class RecordJson {
         }
     }
 
-    private static JsonNode header(byte @Nullable [] value) {
+    private static boolean isNumber(String name) {
+        return !name.isEmpty()
+                && name.charAt(0) <= '9'
+                && name.chars().allMatch(Character::isDigit);
+    }
+
+    private JsonNode header(byte @Nullable [] value) {
         ObjectNode holder = Json.object();
-        String text = value == null ? null : text(value);
-        if (value != null && text == null) {
-            return holder.put(BASE64, Base64.getEncoder().encodeToString(value));
-        }
-        return holder.put("text", text).path("text");
+        putBytes(holder, "value", value == null ? null : ByteBuffer.wrap(value));
+        return holder.has("valueEncoding")
+                ? Json.object().set(BASE64, holder.path("value"))
+                : holder.path("value");
     }
 
     /** Returns the bytes as text; null = they are not UTF-8. */

@@ -12,10 +12,13 @@ public final class TopicJson {
     private TopicJson() {}
 
     public static ObjectNode of(TopicMessage message, boolean jsonValues) {
+        return of(message, new RecordJson(jsonValues));
+    }
+
+    public static ObjectNode of(TopicMessage message, RecordJson records) {
         ObjectNode node = Json.object().put("topic", message.topic());
         node.setAll(
-                new RecordJson(jsonValues)
-                        .of(message)
+                records.of(message)
                         .remove(List.of("stream", "partition", "offset", "term", "attempt")));
         return node.put("dropped", message.dropped());
     }

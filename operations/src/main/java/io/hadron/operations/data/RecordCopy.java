@@ -1,0 +1,139 @@
+package io.hadron.operations.data;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.Message;
+import io.hadron.proto.batch.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A record, or its beginning, that does not keep its whole batch in memory. */
+public final class RecordCopy implements Message {
+    public static final int WHOLE = Integer.MAX_VALUE;
+
+    private static final int OBJECT_BYTES = 128;
+
+    private final String stream;
+    private final int partition;
+    private final long offset;
+    private long term;
+    private long timestamp;
+    private byte @Nullable [] key;
+    private byte @Nullable [] value;
+    private List<RecordHeader> headers = List.of();
+    private int valueBytes = -1;
+    private boolean cut = true;
+    private boolean tooLarge = true;
+
+    private RecordCopy(String stream, int partition, long offset) {
+        this.stream = stream;
+        this.partition = partition;
+        this.offset = offset;
+    }
+
+    /** Copies at most this many bytes of the key, of the value, and of each header's value. */
+    public static RecordCopy of(Message message, int previewBytes) {
+        RecordCopy copy = new RecordCopy(message.stream(), message.partition(), message.offset());
+        copy.term = message.term();
+        copy.timestamp = message.timestamp();
+        copy.key = Utf8.head(message.keyBuffer(), previewBytes);
+        copy.value = Utf8.head(message.valueBuffer(), previewBytes);
+        copy.headers =
+                message.headers().stream().map(header -> head(header, previewBytes)).toList();
+        copy.valueBytes = size(message.valueBuffer());
+        copy.cut = contentBytes(copy, WHOLE) < contentBytes(message, WHOLE);
+        copy.tooLarge = false;
+        return copy;
+    }
+
+    /** Stands for a record that is too large to be read. */
+    public static RecordCopy tooLarge(String stream, int partition, long offset) {
+        return new RecordCopy(stream, partition, offset);
+    }
+
+    private static RecordHeader head(RecordHeader header, int most) {
+        byte[] value = header.value();
+        return value == null || value.length <= most
+                ? header
+                : new RecordHeader(header.key(), Utf8.head(ByteBuffer.wrap(value), most));
+    }
+
+    /** Returns the size of key, value and headers in a copy. */
+    public static long contentBytes(Message message, int previewBytes) {
+        long bytes =
+                (long) Math.min(previewBytes, size(message.keyBuffer()))
+                        + Math.min(previewBytes, size(message.valueBuffer()));
+        for (RecordHeader header : message.headers()) {
+            byte[] value = header.value();
+            bytes +=
+                    header.key().length()
+                            + (value == null ? 0 : Math.min(previewBytes, value.length));
+        }
+        return bytes;
+    }
+
+    /** Returns the memory that a copy needs. */
+    public static long heapBytes(Message message, int previewBytes) {
+        return contentBytes(message, previewBytes) + OBJECT_BYTES * (1L + message.headers().size());
+    }
+
+    private static int size(@Nullable ByteBuffer bytes) {
+        return bytes == null ? 0 : bytes.remaining();
+    }
+
+    public boolean isTooLarge() {
+        return tooLarge;
+    }
+
+    /**
+     * Returns the record's JSON. An incomplete copy adds {@code cut}, {@code valueBytes} and
+     * perhaps {@code tooLarge}.
+     */
+    public ObjectNode json(RecordJson records) {
+        ObjectNode json = records.of(this);
+        if (cut) {
+            json.put("cut", true).put("valueBytes", valueBytes);
+        }
+        return tooLarge ? json.put("tooLarge", true) : json;
+    }
+
+    @Override
+    public String stream() {
+        return stream;
+    }
+
+    @Override
+    public int partition() {
+        return partition;
+    }
+
+    @Override
+    public long offset() {
+        return offset;
+    }
+
+    @Override
+    public long term() {
+        return term;
+    }
+
+    @Override
+    public long timestamp() {
+        return timestamp;
+    }
+
+    @Override
+    public @Nullable ByteBuffer keyBuffer() {
+        return key == null ? null : ByteBuffer.wrap(key);
+    }
+
+    @Override
+    public @Nullable ByteBuffer valueBuffer() {
+        return value == null ? null : ByteBuffer.wrap(value);
+    }
+
+    @Override
+    public List<RecordHeader> headers() {
+        return headers;
+    }
+}
