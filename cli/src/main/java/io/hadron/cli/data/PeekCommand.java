@@ -6,6 +6,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.Peek;
+import io.hadron.operations.data.RecordFilter;
 import io.hadron.operations.data.Starts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,6 +49,24 @@ public final class PeekCommand extends CliCommand {
     @Option(names = "--last", paramLabel = "N", description = "Show the newest N records instead.")
     private @Nullable Integer last;
 
+    @Option(names = "--key", paramLabel = "KEY", description = "Only records with this key.")
+    private @Nullable String key;
+
+    @Option(names = "--type", paramLabel = "TYPE", description = "Only CloudEvents of this type.")
+    private @Nullable String type;
+
+    @Option(
+            names = "--contains",
+            paramLabel = "TEXT",
+            description = "Only records with this plain text in key, value or headers.")
+    private @Nullable String contains;
+
+    @Option(
+            names = "--until",
+            paramLabel = "OFFSET|TIME",
+            description = "Only records before this.")
+    private @Nullable String until;
+
     @Mixin private RecordForm form = new RecordForm();
 
     @Override
@@ -56,7 +75,11 @@ public final class PeekCommand extends CliCommand {
             throw OperationFailure.usage(
                     "--count must be at least 1, --last 1 to " + MOST_LAST, "hadron peek --help");
         }
-        Peek peek = new Peek(session, session.stream(stream), partition);
+        String name = session.stream(stream);
+        RecordFilter filter =
+                new RecordFilter(
+                        key, type, contains, Starts.checked(session, "--until", until, name));
+        Peek peek = new Peek(session, name, partition, filter);
         try (RowStream rows = form.open(session)) {
             if (last == null) {
                 peek.from(

@@ -51,7 +51,7 @@ public final class Backlog {
     }
 
     /** Like the method above, but only for some partitions. */
-    static void read(
+    public static void read(
             Call call,
             String stream,
             ReaderBuilder from,

@@ -6,12 +6,16 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,25 +24,47 @@ import org.jspecify.annotations.Nullable;
  * may want their bytes; {@link RecordJson} converts them.
  */
 public final class Peek {
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Call call;
     private final String stream;
     private final @Nullable Integer partition;
+    private final RecordFilter filter;
+    private long scanned;
+    private long toldNanos = System.nanoTime();
 
     /** The number of records that were left out, by their open transaction. */
     private final Map<String, Integer> undecided = new ConcurrentSkipListMap<>();
 
     /** Creates a read of one partition; null = all. */
-    public Peek(Call call, String stream, @Nullable Integer partition) {
+    public Peek(Call call, String stream, @Nullable Integer partition, RecordFilter filter) {
         this.call = call;
         this.stream = stream;
         this.partition = partition;
+        this.filter = filter;
     }
 
     /** Passes records to {@code wantsMore}, until they end or it returns false. */
     public void from(StartAt start, Predicate<Message> wantsMore) {
         Starts.check(call, "--from", start, stream);
         List<PartitionOffsets> offsets = offsets(start);
-        Backlog.read(call, stream, reader(start, undecided), offsets, wantsMore);
+        Backlog.read(
+                call,
+                stream,
+                reader(start, Long.MAX_VALUE),
+                offsets,
+                message -> !matches(message) || wantsMore.test(message));
+    }
+
+    /** Applies the filter, and reports the progress of a long search. */
+    private boolean matches(Message message) {
+        scanned++;
+        boolean matches = filter.test(message);
+        if (!matches && System.nanoTime() - toldNanos > PROGRESS_NANOS) {
+            toldNanos = System.nanoTime();
+            call.say("Searched " + Figures.count(scanned) + " records so far.");
+        }
+        return matches;
     }
 
     /** Returns the newest records of all partitions, sorted by time. */
@@ -68,14 +94,24 @@ public final class Peek {
         return notes;
     }
 
-    private ReaderBuilder reader(StartAt start, Map<String, Integer> skipped) {
+    private ReaderBuilder reader(StartAt start, long end) {
         return call.client()
                 .reader(stream)
                 .from(start)
-                .skipUndecided((id, records) -> skipped.merge(id, records, Integer::sum));
+                .skipUndecided((id, _, offset, records) -> {
+                    if (offset < end) {
+                        undecided.merge(id, (int) Math.min(records, end - offset), Integer::sum);
+                    }
+                });
     }
 
     private List<PartitionOffsets> offsets(StartAt start) {
+        return offsets(call, stream, partition, start);
+    }
+
+    /** Returns the offsets of one partition; null = of all. */
+    public static List<PartitionOffsets> offsets(
+            Call call, String stream, @Nullable Integer partition, StartAt start) {
         List<PartitionOffsets> all = call.admin().offsets(stream, start);
         if (partition == null) {
             return all;
@@ -96,26 +132,37 @@ public final class Peek {
      * back until it has found enough.
      */
     private List<Message> newest(PartitionOffsets offsets, int most) {
-        List<Message> found = List.of();
-        long first = offsets.committedEnd();
-        Map<String, Integer> skipped = Map.of();
-        for (long span = most; found.size() < most && first > offsets.lowMark(); span *= 2) {
-            first = Math.max(offsets.lowMark(), offsets.committedEnd() - span);
-            List<Message> there = new ArrayList<>();
-            skipped = new ConcurrentSkipListMap<>();
-            Backlog.read(
-                    call,
-                    stream,
-                    reader(StartAt.offset(first), skipped),
-                    List.of(offsets(offsets, first)),
-                    there::add);
-            found = there;
+        List<Message> found = new ArrayList<>();
+        long end = Math.min(offsets.committedEnd(), filter.endOffset());
+        for (long span = most; found.size() < most && end > offsets.lowMark(); span *= 2) {
+            long first = Math.max(offsets.lowMark(), end - span);
+            found.addAll(
+                    0,
+                    lastOf(
+                            new PartitionOffsets(
+                                    offsets.partition(), first, offsets.lowMark(), end),
+                            most - found.size()));
+            end = first;
         }
-        skipped.forEach((id, records) -> undecided.merge(id, records, Integer::sum));
-        return found.subList(Math.max(0, found.size() - most), found.size());
+        return found;
     }
 
-    private static PartitionOffsets offsets(PartitionOffsets of, long first) {
-        return new PartitionOffsets(of.partition(), first, of.lowMark(), of.committedEnd());
+    private Deque<Message> lastOf(PartitionOffsets window, int most) {
+        Deque<Message> last = new ArrayDeque<>();
+        Backlog.read(
+                call,
+                stream,
+                reader(StartAt.offset(window.offset()), window.committedEnd()),
+                List.of(window),
+                message -> {
+                    if (matches(message)) {
+                        last.addLast(RecordCopy.of(message, RecordCopy.WHOLE));
+                    }
+                    if (last.size() > most) {
+                        last.removeFirst();
+                    }
+                    return true;
+                });
+        return last;
     }
 }

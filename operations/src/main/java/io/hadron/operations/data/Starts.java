@@ -8,6 +8,7 @@ import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Parses {@code --from} and {@code --to}: first, latest, an offset, a time, or how long ago. */
 public final class Starts {
@@ -38,6 +39,22 @@ public final class Starts {
             }
             return StartAt.time(time);
         }
+    }
+
+    /** Parses and checks an option that may be absent. */
+    public static @Nullable StartAt checked(
+            Call call, String option, @Nullable String text, String stream) {
+        if (text == null) {
+            return null;
+        }
+        StartAt start = parse(call, option, text);
+        if (start instanceof StartAt.Time(Instant time)
+                && Math.abs(time.getEpochSecond()) >= Long.MAX_VALUE / 1_000) {
+            throw OperationFailure.usage(
+                    option + " " + text + " is too far away", "write the year with four digits");
+        }
+        check(call, option, start, stream);
+        return start;
     }
 
     private static Instant time(Call call, String option, String text) {

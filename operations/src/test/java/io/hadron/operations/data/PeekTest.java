@@ -23,11 +23,27 @@ class PeekTest {
         call.order("a");
         long second = call.order("b");
         call.order("c");
-        Peek peek = new Peek(call, ORDERS, null);
+        Peek peek = new Peek(call, ORDERS, null, RecordFilter.ALL);
         List<Message> found = new ArrayList<>();
         peek.from(StartAt.offset(second), found::add);
         assertThat(valuesOf(found)).containsExactly("b", "c");
         assertThat(valuesOf(peek.newest(1))).containsExactly("c");
+    }
+
+    @Test
+    void filtersInBothDirections() {
+        List.of("aabaaab", "aaab", "x", "aab").forEach(call::order);
+        long end = call.order("aaab!");
+        Peek peek =
+                new Peek(
+                        call,
+                        ORDERS,
+                        null,
+                        new RecordFilter(null, null, "aaab", StartAt.offset(end)));
+        List<Message> found = new ArrayList<>();
+        peek.from(StartAt.first(), found::add);
+        assertThat(valuesOf(found)).containsExactly("aabaaab", "aaab");
+        assertThat(valuesOf(peek.newest(1))).containsExactly("aaab");
     }
 
     @Test
