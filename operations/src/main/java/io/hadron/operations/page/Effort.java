@@ -1,0 +1,69 @@
+package io.hadron.operations.page;
+
+import io.hadron.client.ReadMemory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/** The time, the reading and the memory that one page may use. */
+public final class Effort {
+    private static final long MOST_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MOST_READ_BYTES = 64L << 20;
+    private static final long MOST_HELD_BYTES = 8L << 20;
+
+    private final ReadMemory memory;
+    private final LongSupplier nanoClock;
+    private final BooleanSupplier wanted;
+    private final long begunNanos;
+    private long readBytes;
+    private long heldBytes;
+
+    /**
+     * Starts the clock.
+     *
+     * @param memory pays for the records of the page too. The caller frees their part
+     * @param wanted turns false when nobody waits for the page any more
+     */
+    public Effort(ReadMemory memory, LongSupplier nanoClock, BooleanSupplier wanted) {
+        this.memory = memory;
+        this.nanoClock = nanoClock;
+        this.wanted = wanted;
+        this.begunNanos = nanoClock.getAsLong();
+    }
+
+    ReadMemory memory() {
+        return memory;
+    }
+
+    void read(long bytes) {
+        readBytes += bytes;
+    }
+
+    boolean tryHold(long bytes) {
+        boolean taken = memory.tryTake(bytes);
+        heldBytes += taken ? bytes : 0;
+        return taken;
+    }
+
+    void release(long bytes) {
+        heldBytes -= bytes;
+        memory.give(bytes);
+    }
+
+    /** Returns the part of the page's memory for each of so many ranges. */
+    static long shareOf(int ranges) {
+        return MOST_HELD_BYTES / 2 / ranges;
+    }
+
+    boolean isFull() {
+        return heldBytes >= MOST_HELD_BYTES;
+    }
+
+    boolean isWanted() {
+        return wanted.getAsBoolean();
+    }
+
+    boolean isSpent() {
+        return readBytes >= MOST_READ_BYTES || nanoClock.getAsLong() - begunNanos >= MOST_NANOS;
+    }
+}

@@ -1,0 +1,176 @@
+package io.hadron.operations.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.ReadMemory;
+import io.hadron.client.Reader;
+import io.hadron.client.ReaderBuilder;
+import io.hadron.operations.Call;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.RecordCopy;
+import io.hadron.operations.data.RecordJson;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads records as they are committed, and has a cursor at any time. It waits at an open
+ * transaction. One thread.
+ */
+public final class Follower implements AutoCloseable {
+    private static final int BUFFER_BYTES = 512 << 10;
+
+    private final Call call;
+    private final Selection selection;
+    private final ReadMemory memory;
+    private final long streamId;
+    private final boolean readsAll;
+
+    /** By partition, in the order of offsets. */
+    private final Map<Integer, Deque<Range>> unread = new TreeMap<>();
+
+    private @Nullable Reader reader;
+
+    /** Fixes the position. */
+    public Follower(Call call, Selection selection, ReadMemory memory) {
+        Extent extent = Extent.of(call, selection);
+        this.call = call;
+        this.selection = selection;
+        this.memory = memory;
+        this.streamId = extent.streamId();
+        this.readsAll = extent.partitions() > 0;
+        extent.unread()
+                .forEach(range ->
+                        unread.computeIfAbsent(range.partition(), _ -> new ArrayDeque<>(1))
+                                .add(range));
+        if (unread.isEmpty()
+                || (readsAll && unread.size() < extent.partitions())
+                || unread.values().stream()
+                        .anyMatch(ranges -> ranges.getLast().to() != Range.OPEN)) {
+            throw OperationFailure.usage(
+                    "the cursor leads backwards, or to other partitions",
+                    "Pass the id of an event, or the header Hadron-Follow.");
+        }
+    }
+
+    public int partitions() {
+        return unread.size();
+    }
+
+    /** Starts to read. Fails if the next record of a partition is deleted. */
+    public void open() {
+        Map<Integer, Long> starts = new HashMap<>();
+        unread.forEach((partition, ranges) -> starts.put(partition, ranges.getFirst().from()));
+        ReaderBuilder builder =
+                call.client()
+                        .reader(selection.stream())
+                        .streamId(streamId)
+                        .offsets(starts)
+                        .bufferBytes(BUFFER_BYTES)
+                        .memory(memory);
+        if (!readsAll) {
+            builder.partitions(starts.keySet().stream().mapToInt(Integer::intValue).toArray());
+        }
+        reader = builder.open();
+    }
+
+    /**
+     * Returns the JSON of the next match, to be written before the next call; null = none came in
+     * time.
+     */
+    public @Nullable JsonNode poll(Duration wait, RecordJson records) {
+        long deadline = System.nanoTime() + wait.toNanos();
+        do {
+            Message message = read(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+            if (message == null) {
+                return null;
+            }
+            if (pass(message)
+                    && (message instanceof RecordCopy || selection.filter().test(message))) {
+                return json(selection.limited(message), records);
+            }
+        } while (System.nanoTime() - deadline < 0);
+        return null;
+    }
+
+    private @Nullable Message read(Duration wait) {
+        if (reader == null) {
+            open();
+        }
+        Reader current = Objects.requireNonNull(reader);
+        try {
+            return current.poll(wait);
+        } catch (HadronException e) {
+            if (!(e.getCause() instanceof ReadMemory.TooLarge batch)) {
+                throw e;
+            }
+            close();
+            return RecordCopy.tooLarge(
+                    selection.stream(), batch.partition(), current.position(batch.partition()));
+        }
+    }
+
+    private JsonNode json(Message message, RecordJson records) {
+        if (selection.refuses(message)) {
+            throw selection.refusal(message);
+        }
+
+        if (message instanceof RecordCopy standIn) {
+            return standIn.json(records);
+        }
+        return selection.previewBytes() == RecordCopy.WHOLE
+                ? records.of(message)
+                : RecordCopy.of(message, selection.previewBytes()).json(records);
+    }
+
+    /** Moves past a record. Returns false if a page has shown it already. */
+    private boolean pass(Message message) {
+        for (int added = unread.size(); readsAll && added <= message.partition(); added++) {
+            unread.put(added, new ArrayDeque<>(List.of(new Range(added, 0, Range.OPEN))));
+        }
+        Deque<Range> ranges = Objects.requireNonNull(unread.get(message.partition()));
+        advance(ranges, message.offset());
+        boolean isNew = ranges.getFirst().from() == message.offset();
+        advance(ranges, message.offset() + 1);
+        return isNew;
+    }
+
+    private static void advance(Deque<Range> ranges, long offset) {
+        while (ranges.getFirst().to() <= offset) {
+            ranges.removeFirst();
+        }
+        ranges.addFirst(ranges.removeFirst().startingAt(offset));
+    }
+
+    /**
+     * Moves the cursor past offsets without records, whose deletion would later look like a gap.
+     */
+    public void catchUp() {
+        Reader current = reader;
+        if (current != null) {
+            unread.forEach((partition, ranges) -> advance(ranges, current.position(partition)));
+        }
+    }
+
+    public Cursor cursor() {
+        List<Range> ranges = new ArrayList<>();
+        unread.values().forEach(ranges::addAll);
+        return new Cursor(streamId, false, readsAll ? unread.size() : 0, ranges);
+    }
+
+    @Override
+    public void close() {
+        if (reader != null) {
+            reader.close();
+            reader = null;
+        }
+    }
+}
