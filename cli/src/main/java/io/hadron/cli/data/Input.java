@@ -3,6 +3,7 @@ package io.hadron.cli.data;
 import io.hadron.cli.session.Patience;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.TextStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package io.hadron.cli.schema;
 
-import io.hadron.cli.data.TextStream;
 import io.hadron.cli.session.Env;
 import io.hadron.cli.session.Patience;
 import io.hadron.client.admin.SourceFile;
 import io.hadron.core.model.FileText;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.TextStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

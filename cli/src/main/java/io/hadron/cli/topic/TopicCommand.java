@@ -1,7 +1,6 @@
 package io.hadron.cli.topic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.cli.data.TextStream;
 import io.hadron.cli.output.RowStream;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.session.CliCommand;
@@ -18,6 +17,7 @@ import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.LineReader;
+import io.hadron.operations.data.TextStream;
 import io.hadron.operations.topic.Envelope;
 import io.hadron.operations.topic.TopicJson;
 import io.hadron.operations.topic.TopicOperations;

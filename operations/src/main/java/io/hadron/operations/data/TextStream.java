@@ -1,4 +1,6 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.proto.batch.PackedFile;
 import java.io.ByteArrayInputStream;
