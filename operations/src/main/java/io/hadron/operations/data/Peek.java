@@ -37,6 +37,11 @@ public final class Peek {
     private final Map<String, Integer> undecided = new ConcurrentSkipListMap<>();
 
     /** Creates a read of one partition; null = all. */
+    public Peek(Call call, String stream, @Nullable Integer partition) {
+        this(call, stream, partition, RecordFilter.ALL);
+    }
+
+    /** Creates a read that leaves out the records that the filter refuses. */
     public Peek(Call call, String stream, @Nullable Integer partition, RecordFilter filter) {
         this.call = call;
         this.stream = stream;
