@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
+import java.util.function.IntFunction;
 
 /**
  * A value that is made while {@link Json#write} writes it, since its tree would take too much
@@ -26,6 +27,17 @@ public final class LazyJson extends JsonSerializable.Base {
 
     public static JsonNode of(Content content) {
         return JsonNodeFactory.instance.pojoNode(new LazyJson(content));
+    }
+
+    /** Returns an array of which only one item exists at a time. */
+    public static JsonNode array(int size, IntFunction<JsonNode> item) {
+        return of((out, trees) -> {
+            out.writeStartArray();
+            for (int i = 0; i < size; i++) {
+                item.apply(i).serialize(out, trees);
+            }
+            out.writeEndArray();
+        });
     }
 
     @Override

@@ -22,9 +22,12 @@ public final class Answer {
 
     record Events(EventFeed feed) implements Content {}
 
+    record Unbuffered(JsonNode json) implements Content {}
+
     private final Content content;
     private final List<Map.Entry<String, String>> headers = new ArrayList<>();
     private int status = 200;
+    private boolean unbuffered;
 
     Answer(Content content) {
         this.content = content;
@@ -83,6 +86,19 @@ public final class Answer {
     public Answer status(int code) {
         status = code;
         return this;
+    }
+
+    /**
+     * Writes the JSON while it is sent. The handler has charged the data behind it, and the text
+     * needs no room.
+     */
+    public Answer unbuffered() {
+        unbuffered = true;
+        return this;
+    }
+
+    boolean isUnbuffered() {
+        return unbuffered;
     }
 
     int status() {

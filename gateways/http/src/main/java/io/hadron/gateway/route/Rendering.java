@@ -23,6 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class Rendering {
     private static final int PART_BYTES = 96 << 10;
 
+    /** The place of the text of an answer. */
+    private enum Room {
+        CHARGED,
+        FREE,
+        NONE
+    }
+
     private final Wording wording;
     private final @Nullable Route route;
     private final Charges charges;
@@ -43,7 +50,7 @@ final class Rendering {
             result = content(answer);
             result.headers().addAll(answer.headers());
         } catch (ApiFailure noRoom) {
-            result = failure(lost(noRoom), Json.object(), false);
+            result = failure(lost(noRoom), Json.object(), Room.FREE);
         }
         return notes.isEmpty()
                 ? result
@@ -51,10 +58,12 @@ final class Rendering {
     }
 
     private Answer content(Answer answer) throws IOException {
+        Room room = answer.isUnbuffered() ? Room.NONE : Room.CHARGED;
         return switch (answer.content()) {
-            case Answer.Tree(JsonNode json) -> json(json, true).status(answer.status());
+            case Answer.Tree(JsonNode json) -> json(json, room).status(answer.status());
             case Answer.Reported(JsonNode json, Report<?> report) -> report(json, report);
-            case Answer.Failed(Throwable failure, ObjectNode more) -> failure(failure, more, true);
+            case Answer.Failed(Throwable failure, ObjectNode more) -> failure(failure, more, room);
+            case Answer.Unbuffered json -> new Answer(json).status(answer.status());
             case Answer.Events events -> new Answer(events);
             case Answer.Bytes bytes -> {
                 // The console's files are shared between requests.
@@ -86,13 +95,13 @@ final class Rendering {
         report.notes().forEach(notes::add);
         FailureKind shortfall = report.shortfall();
         if (shortfall == null) {
-            return json(json, true);
+            return json(json, Room.CHARGED);
         }
         ObjectNode more = Json.object().set("result", json);
         RuntimeException failure = report.failure();
         if (failure == null) {
             if (isReading()) {
-                return json(json, true).header("Hadron-Shortfall", shortfall.name());
+                return json(json, Room.CHARGED).header("Hadron-Shortfall", shortfall.name());
             }
             failure =
                     new OperationFailure(
@@ -103,12 +112,12 @@ final class Rendering {
                                     : report.notes().getLast());
             more.putObject("error").put("outcome", HadronException.Outcome.UNKNOWN.name());
         }
-        return failure(failure, more, true).header("Hadron-Shortfall", shortfall.name());
+        return failure(failure, more, Room.CHARGED).header("Hadron-Shortfall", shortfall.name());
     }
 
-    private Answer failure(Throwable failure, ObjectNode more, boolean charged) throws IOException {
+    private Answer failure(Throwable failure, ObjectNode more, Room room) throws IOException {
         ErrorAnswer error = ErrorAnswer.of(failure);
-        Answer answer = json(error.body(wording, route, more), charged).status(error.status());
+        Answer answer = json(error.body(wording, route, more), room).status(error.status());
         error.headers().forEach(answer::header);
         if (!more.isEmpty()) {
             // A part has taken effect, so no library may repeat the request by itself.
@@ -117,13 +126,16 @@ final class Rendering {
         return answer;
     }
 
-    private Answer json(JsonNode json, boolean charged) throws IOException {
+    private Answer json(JsonNode json, Room room) throws IOException {
+        if (room == Room.NONE) {
+            return new Answer(new Answer.Unbuffered(json));
+        }
         List<byte[]> parts = new ArrayList<>();
         OutputStream out =
                 new PartStream(
                         PART_BYTES,
                         part -> {
-                            if (charged) {
+                            if (room == Room.CHARGED) {
                                 charges.answer(part.length);
                             }
                             parts.add(part);

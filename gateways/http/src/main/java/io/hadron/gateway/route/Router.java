@@ -1,5 +1,6 @@
 package io.hadron.gateway.route;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.HadronException;
 import io.hadron.gateway.caller.Caller;
 import io.hadron.operations.Json;
@@ -167,6 +168,10 @@ public final class Router {
     }
 
     private static void send(HttpExchange exchange, Answer answer) throws IOException {
+        if (answer.content() instanceof Answer.Unbuffered(JsonNode json)) {
+            new JsonSending(exchange, answer).send(json);
+            return;
+        }
         Answer.Bytes body = (Answer.Bytes) answer.content();
         var headers = BrowserGuard.protect(answer.header("Content-Type", body.type()).headers());
         if (body.parts().size() == 1) {
