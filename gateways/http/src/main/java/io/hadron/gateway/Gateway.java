@@ -6,9 +6,12 @@ import io.hadron.gateway.console.ConsoleFiles;
 import io.hadron.gateway.insight.InsightRoutes;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.openapi.OpenApi;
+import io.hadron.gateway.records.PublishRoutes;
+import io.hadron.gateway.records.ReadRoutes;
 import io.hadron.gateway.route.Route;
 import io.hadron.gateway.route.Router;
 import io.hadron.gateway.session.SessionRoutes;
+import io.hadron.gateway.topics.TopicRoutes;
 import io.hadron.server.gateway.GatewayHost;
 import io.hadron.server.gateway.HttpExchange;
 import io.hadron.server.gateway.HttpGateway;
@@ -39,6 +42,9 @@ public final class Gateway implements HttpGateway {
         Callers callers = closing(new Callers(host));
         Polls polls = new Polls(host::schemaVersion);
         List<Route> routes = new ArrayList<>(AdminRoutes.routes(polls));
+        routes.addAll(new PublishRoutes(budget).routes());
+        routes.addAll(new ReadRoutes(budget).routes());
+        routes.addAll(new TopicRoutes(budget).routes());
         routes.addAll(new InsightRoutes(host, polls).routes());
         routes.addAll(new SessionRoutes(host, callers).routes());
 

@@ -144,7 +144,7 @@ final class Publishers {
     private @Nullable Kept findOrAdd(Key key) {
         Kept entry = kept.get(key);
         // Batches keep arrays for their callbacks.
-        long bytes = key.bufferBytes() + key.bufferBytes() / 4;
+        long bytes = key.bufferBytes() + key.bufferBytes() / 4L;
         boolean allowed = key.bufferBytes() == SMALL_BUFFER || keptBytes < budget.limit() / 4;
         if (entry == null && allowed && budget.tryReserve(bytes)) {
             entry = new Kept(key, bytes);
