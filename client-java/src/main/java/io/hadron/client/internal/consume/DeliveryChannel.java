@@ -1,6 +1,7 @@
 package io.hadron.client.internal.consume;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.Message;
 import io.hadron.client.internal.cluster.Backoff;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.LeaderSeeker;
@@ -10,6 +11,7 @@ import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
+import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
@@ -117,6 +119,7 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
         Connection connection = route.connection();
         subscribing = route;
         DeliverySession next = new DeliverySession(this, connection, credit);
+        PullBuffer<Message> pulls = owner.pulls();
         SubscribeRequest request =
                 SubscribeRequest.newBuilder()
                         .setGroup(route.group())
@@ -125,6 +128,7 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
                         .setMember(owner.member())
                         .setReportsTakes(true)
                         .setKnowsAsides(true)
+                        .setPullBytes(pulls == null ? 0 : pulls.largestBytes())
                         .build();
         ReplyHandler reply =
                 new ReplyHandler() {
@@ -132,6 +136,9 @@ final class DeliveryChannel implements LeaderSeeker.Seeking {
                     public void replied(Frame frame) throws FrameException {
                         Subscribed answer = frame.header(Subscribed.parser());
                         next.subscribed(route.group(), answer);
+                        if (pulls != null) {
+                            next.pullInto(pulls, answer.getPulls());
+                        }
                         subscribed(next);
                     }
 

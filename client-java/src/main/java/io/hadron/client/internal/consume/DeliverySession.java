@@ -2,9 +2,11 @@ package io.hadron.client.internal.consume;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.Interceptor;
+import io.hadron.client.Message;
 import io.hadron.client.internal.net.ChannelHandler;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.client.internal.net.Frame;
+import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.transaction.HeldMessage;
 import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.ErrorCode;
@@ -34,6 +36,7 @@ final class DeliverySession implements ChannelHandler {
     private volatile long partitionGroup;
     private volatile long consumerGroup;
     private @Nullable HeldBatch last;
+    private @Nullable PulledMessages pulled;
     private volatile long epoch;
     private volatile boolean reportsTakes;
     private volatile boolean knowsReturns;
@@ -59,6 +62,16 @@ final class DeliverySession implements ChannelHandler {
         consumerGroup = answer.getConsumerGroupId();
         reportsTakes = answer.getKnowsTakes();
         knowsReturns = answer.getKnowsReturns();
+    }
+
+    /** Sends all messages to a puller instead of the inbox. */
+    void pullInto(PullBuffer<Message> buffer, boolean nodePulls) {
+        pulled = new PulledMessages(this, buffer, nodePulls);
+        buffer.opened(pulled);
+    }
+
+    void credit(int messages) {
+        connection.credit(channel, messages);
     }
 
     /** Returns whether the node knows the verdicts SPARE and RETURN. Any thread. */
@@ -166,6 +179,11 @@ final class DeliverySession implements ChannelHandler {
     }
 
     @Override
+    public boolean admits(int frameBytes) {
+        return pulled == null || pulled.admits(frameBytes);
+    }
+
+    @Override
     public void pushed(Frame frame) throws FrameException {
         Delivery header = frame.header(Delivery.parser());
         List<HeldBatch> batches;
@@ -187,16 +205,24 @@ final class DeliverySession implements ChannelHandler {
         if (header.getEpoch() > epoch) {
             epoch = header.getEpoch();
         }
+        if (pulled != null) {
+            pulled.pushed(header, batches);
+            return;
+        }
         Push push = new Push(this, header, batches);
-        settlements.addInHand(push.messages());
+        received(push.messages());
+        owner.inbox().offer(push);
+    }
+
+    void received(int messages) {
+        settlements.addInHand(messages);
         for (Interceptor interceptor : transactions().lane().options().interceptors()) {
             try {
-                interceptor.received(source().stream(), push.messages());
+                interceptor.received(source().stream(), messages);
             } catch (RuntimeException e) {
                 owner.reports().report("calling an interceptor", e);
             }
         }
-        owner.inbox().offer(push);
     }
 
     @Override

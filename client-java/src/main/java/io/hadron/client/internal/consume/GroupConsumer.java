@@ -6,11 +6,13 @@ import io.hadron.client.DeliveryBatch;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
+import io.hadron.client.Message;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.Wait;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.transaction.Transactions;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
@@ -69,6 +71,10 @@ final class GroupConsumer implements Consumer {
 
     Inbox inbox() {
         return inbox;
+    }
+
+    @Nullable PullBuffer<Message> pulls() {
+        return options.pulls();
     }
 
     Reports reports() {

@@ -23,13 +23,34 @@ class ReceivedMessage implements Message {
     record Source(String stream, int partition) {}
 
     ReceivedMessage(Source source, int leaderEpoch, RecordView record) {
+        this(source, leaderEpoch, record, record.key(), record.value());
+    }
+
+    private ReceivedMessage(
+            Source source,
+            int leaderEpoch,
+            RecordView record,
+            @Nullable ByteBuffer key,
+            @Nullable ByteBuffer value) {
         this.source = source;
         this.leaderEpoch = leaderEpoch;
         this.offset = record.offset();
         this.timestamp = record.timestamp();
-        this.key = record.key();
-        this.value = record.value();
+        this.key = key;
+        this.value = value;
         this.headers = record.headers();
+    }
+
+    /** Returns a message that does not refer to its frame. */
+    static ReceivedMessage copyOf(Source source, int leaderEpoch, RecordView record) {
+        byte[] key = copy(record.key());
+        byte[] value = copy(record.value());
+        return new ReceivedMessage(
+                source,
+                leaderEpoch,
+                record,
+                key == null ? null : ByteBuffer.wrap(key),
+                value == null ? null : ByteBuffer.wrap(value));
     }
 
     @Override

@@ -29,6 +29,11 @@ record Settling(
         return new Settling(push, first, count, verdict, 0, "", new CompletableFuture<>());
     }
 
+    Settling withAnswer() {
+        return new Settling(
+                push, first, count, verdict, delayMs, reason, new CompletableFuture<>());
+    }
+
     CompletableFuture<Void> future() {
         return waiting == null ? CompletableFuture.completedFuture(null) : waiting;
     }

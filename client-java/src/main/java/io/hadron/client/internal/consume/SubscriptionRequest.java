@@ -5,6 +5,9 @@ import io.hadron.client.ErrorListener;
 import io.hadron.client.GroupOptions;
 import io.hadron.client.Handler;
 import io.hadron.client.Interceptor;
+import io.hadron.client.Message;
+import io.hadron.client.Puller;
+import io.hadron.client.ReadMemory;
 import io.hadron.client.StartAt;
 import io.hadron.client.Subscription;
 import io.hadron.client.SubscriptionBuilder;
@@ -14,6 +17,7 @@ import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.cluster.Workers;
+import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.transaction.Transactions;
 import java.util.List;
 import java.util.Objects;
@@ -109,7 +113,7 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
 
     @Override
     public Subscription handle(Handler handler) {
-        Supplier<GroupConsumer> joining = joining();
+        Supplier<GroupConsumer> joining = joining(null);
         int workers = parallelism == 0 ? Workers.defaultParallelism(maxInFlight) : parallelism;
         Handler whole = intercepted(handler);
         if (!lane.options().lazy()) {
@@ -145,11 +149,26 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
 
     @Override
     public Consumer open() {
-        return joining().get();
+        return joining(null).get();
+    }
+
+    @Override
+    public Puller<Message> puller(ReadMemory memory) {
+        PullBuffer<Message> buffer =
+                new PullBuffer<>(lane, "the group " + group, memory, PullBuffer.KEEP);
+        GroupConsumer consumer;
+        try {
+            consumer = joining(buffer).get();
+        } catch (RuntimeException e) {
+            buffer.end(e);
+            throw e;
+        }
+        consumer.ended().whenComplete((done, failure) -> buffer.end(failure));
+        return buffer.started(consumer::close);
     }
 
     /** Checks and captures the settings, since the builder may change before the consumer joins. */
-    private Supplier<GroupConsumer> joining() {
+    private Supplier<GroupConsumer> joining(@Nullable PullBuffer<Message> pulls) {
         lane.refuseOnClientThread("subscribing");
         String name = group;
         if (name == null) {
@@ -165,7 +184,13 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
         }
         ConsumerOptions options =
                 new ConsumerOptions(
-                        stream, name, member, maxInFlight, new Reports(listener), transactions);
+                        stream,
+                        name,
+                        member,
+                        maxInFlight,
+                        new Reports(listener),
+                        transactions,
+                        pulls);
         return () -> {
             if (wanted != null) {
                 new GroupCreation(admin.apply(lane), stream, name).ensure(wanted, first);
