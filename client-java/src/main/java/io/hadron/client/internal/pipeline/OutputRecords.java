@@ -23,6 +23,9 @@ final class OutputRecords {
             List.of("traceparent", "tracestate", "ce_traceparent", "ce_tracestate");
     private static final int CLUSTER_DIGITS = 8;
 
+    /** W3C Trace Context lets a longer state be dropped. */
+    private static final int KEPT_TRACE_BYTES = 512;
+
     private final Lane lane;
     private final Map<String, RecordRules> rules = new ConcurrentHashMap<>();
 
@@ -55,6 +58,23 @@ final class OutputRecords {
                         () -> task.instance() + "/" + task.stage() + "." + output + life,
                         event.type() == null ? "" : "/" + task.pipeline() + "/" + task.stage());
         return SingleRecords.write(stream.timeOf(event, target.getRetentionMs()), event, headers);
+    }
+
+    /** Returns a small message with only the headers that outputs inherit from this event. */
+    static Message traceOf(Message root) {
+        List<RecordHeader> trace =
+                root.headers().stream()
+                        .filter(header ->
+                                TRACE_HEADERS.contains(header.key())
+                                        && header.value() != null
+                                        && header.value().length <= KEPT_TRACE_BYTES)
+                        .limit(TRACE_HEADERS.size())
+                        .toList();
+        return SingleRecords.read(
+                SingleRecords.write(0, Event.record(null, ""), trace),
+                root.stream(),
+                root.partition(),
+                root.offset());
     }
 
     /** Gives an event without a trace the trace of its instance. */

@@ -125,6 +125,23 @@ final class ReceivedTask implements StageTask {
         }
     }
 
+    /** Returns this task without the records that its reports do not need. */
+    ReceivedTask withoutContents() {
+        return new ReceivedTask(session, head, shape, OutputRecords.traceOf(root), Map.of());
+    }
+
+    /** Begins the attempt without waiting. The answer is null, or the refusal. */
+    void takeDurably(Consumer<@Nullable HadronException> answer) {
+        sinceNanos = System.nanoTime();
+        send(report(TaskReportKind.TASK_TAKE_DURABLY), answer);
+    }
+
+    void askForTime(Duration time, Consumer<@Nullable HadronException> answer) {
+        send(
+                report(TaskReportKind.TASK_EXTEND).setDelayMs(TimeUnit.MILLISECONDS.convert(time)),
+                answer);
+    }
+
     boolean hasEnded() {
         return ended;
     }
@@ -147,22 +164,29 @@ final class ReceivedTask implements StageTask {
     }
 
     void end(StageOutcome outcome) {
+        end(outcome, this::answered);
+    }
+
+    /**
+     * @param answer receives null when the outcome is committed, or its refusal
+     */
+    void end(StageOutcome outcome, Consumer<@Nullable HadronException> answer) {
         if (outcome instanceof StageOutcome.Done done) {
-            complete(done);
+            complete(done, answer);
         } else if (outcome instanceof StageOutcome.RetryLater retry) {
             TaskReport.Builder report = last(TaskReportKind.TASK_RETRY, retry.reason());
             if (retry.delay() != null) {
                 report.setDelayMs(TimeUnit.MILLISECONDS.convert(retry.delay()));
             }
-            send(report, this::answered);
+            send(report, answer);
         } else {
             send(
                     last(TaskReportKind.TASK_REJECT, ((StageOutcome.Reject) outcome).reason()),
-                    this::answered);
+                    answer);
         }
     }
 
-    private void complete(StageOutcome.Done done) {
+    private void complete(StageOutcome.Done done, Consumer<@Nullable HadronException> answer) {
         List<ByteBuffer> payload = new ArrayList<>(outputs.size());
         List<TaskOutput> heads = new ArrayList<>(outputs.size());
         long bytes = 0;
@@ -197,7 +221,7 @@ final class ReceivedTask implements StageTask {
                                 + session.maxBytes());
             }
         } catch (RuntimeException e) {
-            answered(Calls.errorOf(e));
+            answer.accept(Calls.errorOf(e));
             String reason =
                     e instanceof HadronException known
                             ? known.fault().message() + " [" + known.code() + "]"
@@ -213,7 +237,7 @@ final class ReceivedTask implements StageTask {
                         payload,
                         !done.notices().isEmpty(),
                         refusal -> {
-                            answered(refusal);
+                            answer.accept(refusal);
                             if (refusal == null) {
                                 done.notices().forEach(this::publish);
                             }

@@ -7,13 +7,9 @@ import io.hadron.client.StageWorker;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.HandlerOwner;
 import io.hadron.client.internal.cluster.Lane;
-import io.hadron.client.internal.cluster.StreamName;
-import io.hadron.client.internal.cluster.Wait;
 import io.hadron.client.internal.cluster.Workers;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.wire.PipelineHead;
-import io.hadron.proto.wire.StreamInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps a channel to each partition of a pipeline's input, and runs the handler for their tasks.
- * Fields without a note belong to the event loop.
- */
-final class RunningWorker implements StageWorker, HandlerOwner {
-    private static final long REFRESH_MS = 30_000;
-    private static final long ABSENT_MS = 1_000;
+/** Runs a handler for the tasks of a stage. Thread-safe. */
+final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Owner {
     private static final long HANDLERS_SECONDS = 60;
     private static final long CLOSE_SECONDS = 10;
     private static final long WATCH_MS = 250;
@@ -49,26 +39,18 @@ final class RunningWorker implements StageWorker, HandlerOwner {
     private final Consumer<RunningWorker> onClose;
     private final ThreadPoolExecutor handlers;
     private final ThreadLocal<Boolean> inHandler = ThreadLocal.withInitial(() -> false);
-    private final Wait wait;
-    private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> result = ended.copy();
     private final AtomicBoolean closing = new AtomicBoolean();
-    private final List<StageChannel> channels = new ArrayList<>();
+    private final StageChannels channels;
     private final Set<TimedTask> running = ConcurrentHashMap.newKeySet();
-    private final Runnable learn = this::learn;
-    private @Nullable PipelineHead head;
-    private @Nullable HadronException lastError;
-    private boolean finding;
-    private boolean findsSoon;
-    private int withoutStage;
 
     RunningWorker(StageSettings settings, StageHandler handler, Consumer<RunningWorker> onClose) {
         this.settings = settings;
         this.lane = settings.lane();
         this.handler = handler;
         this.onClose = onClose;
-        this.wait = new Wait(lane.notices(), "working on " + settings);
+        this.channels = new StageChannels(settings, this);
         this.handlers =
                 new ThreadPoolExecutor(
                         settings.maxInFlight(),
@@ -80,28 +62,10 @@ final class RunningWorker implements StageWorker, HandlerOwner {
         handlers.allowCoreThreadTimeOut(true);
     }
 
-    StageSettings settings() {
-        return settings;
-    }
-
-    /** Returns a future that completes when the first partition serves the worker. Any thread. */
+    /** Returns a future that completes when the first partition serves the worker. */
     CompletableFuture<Void> start() {
-        lane.loop().execute(this::refresh);
         lane.loop().execute(this::watch);
-        if (!lane.options().lazy()) {
-            lane.later(
-                    lane.options().requestTimeout().toMillis(),
-                    () ->
-                            started.completeExceptionally(
-                                    Objects.requireNonNullElseGet(
-                                            lastError,
-                                            () ->
-                                                    Failures.of(
-                                                            ErrorCode.TIMEOUT,
-                                                            "no partition has accepted a worker for "
-                                                                    + settings))));
-        }
-        return started;
+        return channels.start();
     }
 
     /** Interrupts the handlers that have overrun their time, so that other tasks go on. */
@@ -135,151 +99,18 @@ final class RunningWorker implements StageWorker, HandlerOwner {
                         Failures.of(ErrorCode.STALE_DELIVERY, message));
     }
 
-    private void refresh() {
-        if (!closing.get()) {
-            find();
-            lane.later(REFRESH_MS, this::refresh);
-        }
+    @Override
+    public void forbidden(HadronException why) {
+        result.completeExceptionally(why);
+        close();
     }
 
-    /** Looks the pipeline up. It may have been deleted, or created again. */
-    void find() {
-        if (finding || closing.get()) {
-            return;
-        }
-        finding = true;
-        PipelineCalls.find(lane, settings.pipeline())
-                .whenComplete((found, failure) -> {
-                    if (failure == null) {
-                        finding = false;
-                        follow(found);
-                        return;
-                    }
-                    HadronException error = Calls.errorOf(failure);
-                    notNow(error);
-                    if (error.code() == ErrorCode.UNKNOWN_PIPELINE) {
-                        closeChannels();
-                        refuse(error);
-                    }
-                    lane.later(
-                            ABSENT_MS,
-                            () -> {
-                                finding = false;
-                                find();
-                            });
-                });
+    @Override
+    public void run(StageSession from, List<ReceivedTask> tasks) {
+        tasks.forEach(this::queue);
     }
 
-    /**
-     * Looks the pipeline up in a moment: a leader cannot tell a new pipeline from a deleted one.
-     */
-    void findSoon() {
-        if (!findsSoon) {
-            findsSoon = true;
-            lane.later(
-                    ABSENT_MS,
-                    () -> {
-                        findsSoon = false;
-                        find();
-                    });
-        }
-    }
-
-    /**
-     * Fails the start. Later, and for a lazy client, the worker waits until the pipeline or the
-     * stage is there.
-     */
-    private void refuse(HadronException why) {
-        started.completeExceptionally(why);
-    }
-
-    private void follow(PipelineHead found) {
-        if (closing.get()) {
-            return;
-        }
-        if (head != null && head.getId() != found.getId()) {
-            closeChannels();
-        }
-        if (head == null) {
-            lane.listen(StreamName.parse(found.getInput()), -1, learn);
-        }
-        head = found;
-        grow(found, found.getPartitions());
-    }
-
-    private void learn() {
-        PipelineHead known = head;
-        StreamInfo input = known == null ? null : lane.known(StreamName.parse(known.getInput()));
-        if (input != null && input.getPartitionsCount() > channels.size()) {
-            find();
-        }
-    }
-
-    private void grow(PipelineHead pipeline, int partitions) {
-        while (channels.size() < partitions) {
-            StageChannel channel = new StageChannel(this, pipeline, channels.size());
-            channels.add(channel);
-            channel.start();
-        }
-    }
-
-    private void closeChannels() {
-        channels.forEach(StageChannel::close);
-        channels.clear();
-        withoutStage = 0;
-        if (head != null) {
-            lane.unlisten(StreamName.parse(head.getInput()), learn);
-            head = null;
-        }
-    }
-
-    void opened() {
-        wait.over(true);
-        started.complete(null);
-    }
-
-    /** Reports an obstacle. A refusal ends the worker, since waiting does not help. */
-    void notNow(HadronException error) {
-        lastError = error;
-        if (closing.get()) {
-            return;
-        }
-        if (error instanceof HadronException.Unauthorized) {
-            if (!started.completeExceptionally(error) || lane.options().lazy()) {
-                settings.reports().report("working on " + settings, error);
-            }
-            result.completeExceptionally(error);
-            close();
-        } else {
-            wait.meets(error, Wait.NO_LIMIT);
-        }
-    }
-
-    /**
-     * A partition has no such stage. A removed stage exists only on the partitions whose instances
-     * still need it.
-     */
-    void lacksStage(boolean first) {
-        PipelineHead known = head;
-        withoutStage += first ? 1 : 0;
-        if (known != null
-                && withoutStage >= channels.size()
-                && channels.stream().noneMatch(StageChannel::isOpen)) {
-            HadronException why =
-                    Failures.of(
-                            ErrorCode.UNKNOWN_STAGE,
-                            settings.pipeline()
-                                    + " has no stage "
-                                    + settings.stage()
-                                    + "; it has "
-                                    + String.join(", ", known.getStagesList()));
-            refuse(why);
-            notNow(why);
-        }
-    }
-
-    /** Queues a task for a handler. */
-    void run(ReceivedTask task) {
+    private void queue(ReceivedTask task) {
         try {
             handlers.execute(() -> handle(task));
         } catch (RejectedExecutionException e) {
@@ -358,7 +189,7 @@ final class RunningWorker implements StageWorker, HandlerOwner {
      */
     private void shutDown(boolean patient) {
         try {
-            lane.loop().execute(() -> channels.forEach(StageChannel::drain));
+            channels.drain();
             handlers.shutdown();
             List<Runnable> waiting = new ArrayList<>();
             handlers.getQueue().drainTo(waiting);
@@ -377,21 +208,13 @@ final class RunningWorker implements StageWorker, HandlerOwner {
                 }
                 handlers.shutdownNow();
             }
-            CompletableFuture.supplyAsync(
-                            () ->
-                                    CompletableFuture.allOf(
-                                            channels.stream()
-                                                    .map(StageChannel::finish)
-                                                    .toArray(CompletableFuture<?>[]::new)),
-                            lane.loop())
-                    .thenCompose(all -> all)
-                    .get(CLOSE_SECONDS, TimeUnit.SECONDS);
+            channels.finish().get(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             settings.reports().report("closing the worker of " + settings, e);
         } finally {
-            lane.loop().execute(this::closeChannels);
+            channels.close();
             ended.complete(null);
             onClose.accept(this);
         }

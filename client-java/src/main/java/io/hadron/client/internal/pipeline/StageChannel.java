@@ -10,9 +10,11 @@ import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.PipelineHead;
 import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.proto.wire.StageOpened;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,7 @@ final class StageChannel implements LeaderSeeker.Seeking {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long ABSENT_MS = 1_000;
 
-    private final RunningWorker worker;
+    private final StageChannels worker;
     private final PipelineHead pipeline;
     private final int partition;
     private final LeaderSeeker leader;
@@ -35,7 +37,7 @@ final class StageChannel implements LeaderSeeker.Seeking {
     private boolean lackedStage;
     private boolean closed;
 
-    StageChannel(RunningWorker worker, PipelineHead pipeline, int partition) {
+    StageChannel(StageChannels worker, PipelineHead pipeline, int partition) {
         this.worker = worker;
         this.pipeline = pipeline;
         this.partition = partition;
@@ -69,6 +71,7 @@ final class StageChannel implements LeaderSeeker.Seeking {
                         .setStage(settings.stage())
                         .setWorker(settings.name())
                         .setWindow(settings.maxInFlight())
+                        .setPulls(worker.owner.pulls())
                         .build();
         StageSession next =
                 new StageSession(worker, pipeline, partition, route.connection(), this::lost);
@@ -81,7 +84,10 @@ final class StageChannel implements LeaderSeeker.Seeking {
                                 TIMEOUT,
                                 new ReplyHandler() {
                                     @Override
-                                    public void replied(Frame frame) {
+                                    public void replied(Frame frame) throws FrameException {
+                                        worker.owner.opened(
+                                                next,
+                                                frame.header(StageOpened.parser()).getPulls());
                                         open = true;
                                         leader.worked();
                                         worker.opened();

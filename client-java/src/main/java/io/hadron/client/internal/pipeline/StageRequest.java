@@ -1,14 +1,18 @@
 package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.ErrorListener;
+import io.hadron.client.Puller;
+import io.hadron.client.ReadMemory;
 import io.hadron.client.StageBuilder;
 import io.hadron.client.StageHandler;
+import io.hadron.client.StageTask;
 import io.hadron.client.StageWorker;
 import io.hadron.client.Topics;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.client.internal.pull.PullChannel;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -93,5 +97,20 @@ public final class StageRequest implements StageBuilder {
             throw e;
         }
         return worker;
+    }
+
+    @Override
+    public Puller<StageTask> puller(ReadMemory memory) {
+        lane.refuseOnClientThread("puller(memory)");
+        StageSettings settings =
+                new StageSettings(
+                        lane,
+                        pipeline,
+                        stage,
+                        name,
+                        PullChannel.OLD_WINDOW,
+                        new Reports(listener),
+                        topics);
+        return new PullingWorker(settings, memory, register).start();
     }
 }

@@ -56,7 +56,10 @@ final class StageSession implements ChannelHandler {
      */
     private static final long OUTPUTS_MS = 100;
 
-    final RunningWorker worker;
+    private static final String NOTICES_DROPPED =
+            "the stage is done, but its notices are dropped, because its outputs are not in their streams yet";
+
+    final StageChannels worker;
     final PipelineHead pipeline;
     final int partition;
     final OutputRecords records;
@@ -95,7 +98,7 @@ final class StageSession implements ChannelHandler {
     }
 
     StageSession(
-            RunningWorker worker,
+            StageChannels worker,
             PipelineHead pipeline,
             int partition,
             Connection connection,
@@ -127,9 +130,15 @@ final class StageSession implements ChannelHandler {
     }
 
     @Override
+    public boolean admits(int frameBytes) {
+        return worker.owner.admits(this, frameBytes);
+    }
+
+    @Override
     public void pushed(Frame frame) throws FrameException {
         TaskPush push = frame.header(TaskPush.parser());
         ByteBuffer payload = SingleRecords.payload(frame);
+        List<ReceivedTask> tasks = new ArrayList<>(push.getTasksCount());
         for (TaskHead head : push.getTasksList()) {
             TaskShape shape = push.getShapes(head.getShape());
             Message root =
@@ -145,9 +154,10 @@ final class StageSession implements ChannelHandler {
                         SingleRecords.read(
                                 SingleRecords.next(payload), shape.getInputStreams(i), -1, -1));
             }
-            worker.run(
+            tasks.add(
                     new ReceivedTask(this, head, shape, root, Collections.unmodifiableMap(inputs)));
         }
+        worker.owner.run(this, tasks);
     }
 
     /** Queues a report. Any thread. */
@@ -237,10 +247,7 @@ final class StageSession implements ChannelHandler {
                         TaskReportResponse response = frame.header(TaskReportResponse.parser());
                         if (response.getOutputsLate()) {
                             Arrays.fill(
-                                    refusals,
-                                    Failures.of(
-                                            ErrorCode.UNAVAILABLE,
-                                            "the stage is done, but its notices are dropped, because its outputs are not in their streams yet"));
+                                    refusals, Failures.of(ErrorCode.UNAVAILABLE, NOTICES_DROPPED));
                         }
                         for (TaskRefusal refusal : response.getRefusalsList()) {
                             refusals[refusal.getReport()] = Failures.of(refusal.getFailure());
@@ -263,12 +270,25 @@ final class StageSession implements ChannelHandler {
                 });
     }
 
+    /** Returns true for the only refusal that leaves a completion committed. */
+    static boolean dropsOnlyNotices(HadronException refusal) {
+        return refusal.fault().message().equals(NOTICES_DROPPED);
+    }
+
     void drain() {
+        tell(TaskReportRequest.newBuilder().setDrain(true));
+    }
+
+    void demand(int tasks) {
+        tell(TaskReportRequest.newBuilder().setDemand(tasks));
+    }
+
+    private void tell(TaskReportRequest.Builder request) {
         if (!isEnded()) {
             Calls.send(
                     connection,
                     Method.STAGE_REPORT,
-                    TaskReportRequest.newBuilder().setChannel(channel).setDrain(true).build(),
+                    request.setChannel(channel).build(),
                     TaskReportResponse.parser(),
                     TIMEOUT);
         }

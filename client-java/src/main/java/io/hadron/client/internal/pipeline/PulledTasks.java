@@ -1,0 +1,189 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.Claim;
+import io.hadron.client.HadronException;
+import io.hadron.client.StageOutcome;
+import io.hadron.client.StageTask;
+import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.pull.Arrival;
+import io.hadron.client.internal.pull.PullBuffer;
+import io.hadron.client.internal.pull.PullChannel;
+import io.hadron.proto.ErrorCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the tasks of one session into offers. */
+final class PulledTasks extends PullChannel {
+    private final Lane lane;
+    private final StageSession session;
+    private final PullBuffer<StageTask> buffer;
+    private final boolean nodePulls;
+
+    PulledTasks(StageSession session, PullBuffer<StageTask> buffer, boolean nodePulls) {
+        this.lane = session.worker.settings().lane();
+        this.session = session;
+        this.buffer = buffer;
+        this.nodePulls = nodePulls;
+    }
+
+    @Override
+    protected boolean isOpen() {
+        return !session.isEnded();
+    }
+
+    @Override
+    protected void demand(int items) {
+        if (nodePulls) {
+            session.demand(items);
+        }
+    }
+
+    @Override
+    protected void reopen() {
+        lane.loop()
+                .execute(() ->
+                        session.abandon(
+                                Failures.of(
+                                        ErrorCode.CONNECTION_LOST, "the channel is opened again")));
+    }
+
+    void pushed(List<ReceivedTask> tasks) {
+        for (ReceivedTask task : tasks) {
+            long bytes =
+                    Arrival.sizeOf(task.root())
+                            + task.inputs().values().stream().mapToLong(Arrival::sizeOf).sum();
+            buffer.add(new Offered(task, bytes));
+        }
+        buffer.pushed(this);
+    }
+
+    private final class Offered extends Arrival<StageTask> {
+        private final Held held;
+
+        Offered(ReceivedTask task, long bytes) {
+            super(PulledTasks.this, bytes > buffer.largestBytes() ? null : task, bytes);
+            this.held = new Held(task.withoutContents());
+        }
+
+        @Override
+        public int attempt() {
+            return held.task.attempt();
+        }
+
+        @Override
+        protected CompletableFuture<Claim> begin(Duration lease) {
+            return held.take();
+        }
+
+        @Override
+        protected void giveBack() {
+            held.giveBack();
+        }
+
+        @Override
+        protected String name() {
+            return "the task of the instance " + held.task.instance();
+        }
+    }
+
+    private final class Held implements Claim {
+        private final ReceivedTask task;
+
+        Held(ReceivedTask task) {
+            this.task = task;
+        }
+
+        CompletableFuture<Claim> take() {
+            return ask(task::takeDurably)
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            giveBack();
+                        }
+                    })
+                    .thenApply(done -> this);
+        }
+
+        void giveBack() {
+            if (!nodePulls) {
+                retire();
+                lane.loop().execute(session::drain);
+            }
+            task.giveBack();
+            finished();
+        }
+
+        @Override
+        public Duration time() {
+            return task.timeout();
+        }
+
+        @Override
+        public CompletableFuture<Void> ack() {
+            return end(StageOutcome.done());
+        }
+
+        @Override
+        public CompletableFuture<Boolean> complete(StageOutcome.Done result) {
+            return end(result)
+                    .handle((done, failure) -> {
+                        if (failure != null
+                                && !StageSession.dropsOnlyNotices(Calls.errorOf(failure))) {
+                            throw Calls.errorOf(failure);
+                        }
+                        return failure == null;
+                    });
+        }
+
+        @Override
+        public CompletableFuture<Void> retry(@Nullable Duration delay, String reason) {
+            return end(new StageOutcome.RetryLater(delay, reason));
+        }
+
+        @Override
+        public CompletableFuture<Void> extend(Duration time) {
+            if (time.isNegative()) {
+                throw new IllegalArgumentException("time is negative: " + time);
+            }
+            return ask(answer -> task.askForTime(time, answer));
+        }
+
+        @Override
+        public CompletableFuture<Void> reject(String reason) {
+            return end(StageOutcome.reject(reason));
+        }
+
+        /** The leader has ended the attempt by itself, but keeps its place until this report. */
+        @Override
+        public void expire() {
+            retry(null, "no result within the time limit");
+        }
+
+        @Override
+        public void release() {
+            retry(Duration.ZERO, "the worker is gone");
+        }
+
+        private CompletableFuture<Void> end(StageOutcome outcome) {
+            return ask(answer -> task.end(outcome, answer))
+                    .whenComplete((done, failure) -> finished());
+        }
+    }
+
+    private static CompletableFuture<Void> ask(
+            Consumer<Consumer<@Nullable HadronException>> report) {
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        report.accept(refusal -> {
+            if (refusal == null) {
+                answer.complete(null);
+            } else {
+                answer.completeExceptionally(refusal);
+            }
+        });
+        return answer;
+    }
+}

@@ -1,0 +1,107 @@
+package io.hadron.client.internal.pipeline;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.Puller;
+import io.hadron.client.ReadMemory;
+import io.hadron.client.StageTask;
+import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.pull.PullBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+
+/** Connects the channels of a stage to a puller. */
+final class PullingWorker implements StageChannels.Owner, AutoCloseable {
+    private static final long CLOSE_SECONDS = 10;
+
+    private final Lane lane;
+    private final StageChannels channels;
+    private final PullBuffer<StageTask> buffer;
+    private final BiConsumer<AutoCloseable, Boolean> register;
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    /** The latest session of each partition. Event loop only. */
+    private final Map<Integer, PulledTasks> sessions = new HashMap<>();
+
+    PullingWorker(
+            StageSettings settings,
+            ReadMemory memory,
+            BiConsumer<AutoCloseable, Boolean> register) {
+        this.lane = settings.lane();
+        this.buffer = new PullBuffer<>(lane, settings.toString(), memory, PullBuffer.KEEP);
+        this.register = register;
+        this.channels = new StageChannels(settings, this);
+    }
+
+    Puller<StageTask> start() {
+        register.accept(this, true);
+        try {
+            Calls.await(channels.start());
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+        return buffer.started(this::close);
+    }
+
+    @Override
+    public boolean pulls() {
+        return true;
+    }
+
+    @Override
+    public void opened(StageSession session, boolean nodePulls) {
+        if (!session.isEnded()) {
+            PulledTasks tasks = new PulledTasks(session, buffer, nodePulls);
+            sessions.put(session.partition, tasks);
+            buffer.opened(tasks);
+        }
+    }
+
+    @Override
+    public boolean admits(StageSession from, int frameBytes) {
+        return buffer.admits(Objects.requireNonNull(sessions.get(from.partition)), frameBytes);
+    }
+
+    @Override
+    public void run(StageSession from, List<ReceivedTask> tasks) {
+        Objects.requireNonNull(sessions.get(from.partition)).pushed(tasks);
+    }
+
+    @Override
+    public void forbidden(HadronException why) {
+        buffer.end(why);
+        close();
+    }
+
+    @Override
+    public void refused(HadronException why) {
+        buffer.end(why);
+        close();
+    }
+
+    @Override
+    public void close() {
+        if (closing.compareAndSet(false, true)) {
+            buffer.end(null);
+            channels.drain();
+            channels.finish()
+                    .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+                    .whenComplete((done, failure) -> {
+                        channels.close();
+                        register.accept(this, false);
+                        closed.complete(null);
+                    });
+        }
+        if (!lane.onClientThread()) {
+            Calls.await(closed);
+        }
+    }
+}
