@@ -2,6 +2,7 @@ package io.hadron.client.internal.topic;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
+import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.Responder;
 import io.hadron.client.Subscription;
@@ -104,6 +105,17 @@ public final class TopicCalls implements Topics {
                 TopicOpenRequest.newBuilder().setPattern(pattern).setResponds(true).build(),
                 null,
                 responder::reply);
+    }
+
+    @Override
+    public Puller<TopicMessage> puller(String pattern, ReadMemory memory) {
+        TopicRules.pattern(pattern);
+        lane.refuseOnClientThread("subscribing");
+        requireOpen();
+        return Calls.await(
+                CompletableFuture.supplyAsync(
+                                () -> PulledRequests.open(lane, link, pattern, memory), lane.loop())
+                        .thenCompose(opened -> opened));
     }
 
     private Subscription open(
