@@ -73,7 +73,11 @@ public final class TaskLines {
      * @param key the idempotency key of the task that the line must answer
      */
     public static Answer answer(String line, String key) {
-        JsonNode node = parse(line.startsWith("\uFEFF") ? line.substring(1) : line);
+        return answer(parse(line.startsWith("\uFEFF") ? line.substring(1) : line), key);
+    }
+
+    /** As {@link #answer(String, String)}, for a result of {@link #parse}. */
+    public static Answer answer(JsonNode node, String key) {
         node.fieldNames()
                 .forEachRemaining(name -> {
                     if (!RESULTS.contains(name)) {
@@ -120,7 +124,8 @@ public final class TaskLines {
                 node.has("idempotencyKey"));
     }
 
-    private static JsonNode parse(String line) {
+    /** Parses an object in which no field appears twice. */
+    public static JsonNode parse(String line) {
         String problem =
                 "the program printed "
                         + Names.quoted(line.substring(0, Math.min(line.length(), SHOWN)))
@@ -191,7 +196,8 @@ public final class TaskLines {
         return done;
     }
 
-    private static Event event(String what, JsonNode record) {
+    /** Converts a record; {@code what} names it in a failure. */
+    public static Event event(String what, JsonNode record) {
         if (!record.isObject()) {
             throw new IllegalArgumentException(
                     what + " must be a record, such as {\"value\": \"text\"}");
