@@ -2,6 +2,9 @@ package io.hadron.operations.series;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Json;
 import java.util.Collection;
@@ -9,16 +12,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Spreads samples over equal steps. The point at a time covers the step before it. Nodes sample at
  * different moments, so a sample counts for each step that its interval touches. One thread.
  */
 final class Points {
-    /**
-     * A longer interval is a stall, or the time before a first sample: its average fits no moment.
-     */
+    /** A longer interval is a stall: its average fits no moment. */
     private static final long LONGEST_INTERVAL_MS = 25_000;
 
     private final Subject subject;
@@ -52,15 +52,19 @@ final class Points {
         this.stepMs = stepMs;
     }
 
-    void add(JsonNode sample, long timeMs) {
+    /**
+     * The first sample of a process has the traffic since its start, and counts only for its own
+     * step.
+     */
+    void add(JsonNode sample, long timeMs, boolean first) {
         String node = sample.path("node").asText();
         if (!subject.concerns(node)) {
             return;
         }
         lastSampleMs.put(node, timeMs);
         long intervalMs = Math.max(1, sample.path("intervalMs").asLong());
-        boolean stalled = intervalMs > LONGEST_INTERVAL_MS;
-        long beginMs = timeMs - (stalled ? 1 : intervalMs);
+        boolean stalled = !first && intervalMs > LONGEST_INTERVAL_MS;
+        long beginMs = timeMs - (stalled || first ? 1 : intervalMs);
         JsonNode listed = subject.rowIn(sample);
         JsonNode row = listed == null ? subject.withoutRowIn(sample) : listed;
         for (long end = endOfStep(beginMs + 1); end <= endOfStep(timeMs); end += stepMs) {
@@ -95,13 +99,22 @@ final class Points {
         for (long end = endOfStep(fromMs); end <= endOfStep(reportedMs); end += stepMs) {
             times.add(Math.min(end, reportedMs));
             for (int i = 0; i < lines.size(); i++) {
-                lines.get(i).add(joined(steps.getOrDefault(end, Map.of()).values(), i));
+                lines.get(i).add(number(joined(steps.getOrDefault(end, Map.of()).values(), i)));
             }
         }
         return chart;
     }
 
-    private @Nullable Double joined(Collection<Cell> nodes, int index) {
+    private static JsonNode number(double value) {
+        if (Double.isNaN(value)) {
+            return NullNode.getInstance();
+        }
+        return value >= 1_000
+                ? LongNode.valueOf(Math.round(value))
+                : DoubleNode.valueOf(Math.rint(value * 1_000) / 1_000);
+    }
+
+    private double joined(Collection<Cell> nodes, int index) {
         int known = 0;
         boolean listed = false;
         double value = 0;
@@ -113,9 +126,7 @@ final class Points {
             }
         }
         // Without any row, the value is zero only if no node can have left the subject out.
-        return listed || (known > 0 && known == nodes.size())
-                ? Math.rint(value * 1_000) / 1_000
-                : null;
+        return listed || (known > 0 && known == nodes.size()) ? value : Double.NaN;
     }
 
     int cells() {

@@ -18,6 +18,7 @@ import java.time.Instant;
 /** The chart of one subject. It keeps its points, so each sample is read once. Thread-safe. */
 public final class Series {
     private static final String METRICS = SystemStreams.METRICS.toString();
+    private static final String FIRST_ID = "-m1";
     private static final long MOST_POINTS = 450;
     private static final long CELL_BYTES = 300;
     private static final int BUFFER_BYTES = 256 << 10;
@@ -85,7 +86,10 @@ public final class Series {
                     next = Math.max(next, reader.position(0));
                 } else {
                     next = sample.offset() + 1;
-                    points.add(Json.parse(String.valueOf(sample.valueText())), sample.timestamp());
+                    points.add(
+                            Json.parse(String.valueOf(sample.valueText())),
+                            sample.timestamp(),
+                            String.valueOf(sample.id()).endsWith(FIRST_ID));
                 }
             }
         } catch (JsonProcessingException e) {

@@ -19,7 +19,8 @@ class PointsTest {
                 Json.parse(
                         ("{'node':'" + node + "','intervalMs':" + interval + "000," + parts + "}")
                                 .replace('\'', '"')),
-                second * 1_000L);
+                second * 1_000L,
+                second == interval);
     }
 
     private String line(String name, int nowSecond) {
@@ -35,6 +36,13 @@ class PointsTest {
         assertThat(line("recordsIn", 25)).isEqualTo("[15.0,15.0]");
         assertThat(line("p99Ms", 25)).isEqualTo("[4.0,4.0]");
         assertThat(line("lag", 25)).as("an older node lacks the field").isEqualTo("[null,null]");
+    }
+
+    @Test
+    void aFirstSampleClaimsNothingAboutEarlierSteps() throws Exception {
+        sample(1, 30, 30, "'totals':{'recordsIn':60,'diskUsedBytes':123456789}");
+        assertThat(line("recordsIn", 30)).isEqualTo("[null,null,2.0]");
+        assertThat(line("diskBytes", 30)).isEqualTo("[null,null,123456789]");
     }
 
     @Test
