@@ -10,8 +10,13 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
+import io.hadron.operations.deadletter.Allowance;
 import io.hadron.operations.deadletter.DeadLetterOperations;
+import io.hadron.operations.deadletter.Letter;
 import io.hadron.operations.deadletter.LetterOwner;
+import io.hadron.operations.deadletter.RedriveOrder;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -128,19 +133,41 @@ public final class DlqCommand {
                 description = "Largest number of dead letters to send.")
         private long count = Long.MAX_VALUE;
 
+        @Option(
+                names = "--letter",
+                paramLabel = "PARTITION/OFFSET",
+                description = "Only this letter of the dead-letter stream; may be repeated.")
+        private List<String> letters = new ArrayList<>();
+
+        @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                description = "Only the letters with exactly this reason.")
+        private @Nullable String reason;
+
         @Override
         protected int run(Session session) throws Exception {
             LetterOwner owner = LetterOwner.find(session, session.names(), group);
             String target = to == null ? null : session.stream(to);
-            Report<ObjectNode> report = DeadLetterOperations.redrive(session, owner, target, count);
+            var order =
+                    new RedriveOrder(
+                            target,
+                            count,
+                            letters.stream().map(Letter::parse).toList(),
+                            reason,
+                            "");
+            Report<ObjectNode> report =
+                    DeadLetterOperations.redrive(session, owner, order, Allowance.unlimited());
             session.output().object(report.json(), Redrive::text);
             return session.finish(report);
         }
 
         private static String text(ObjectNode result) {
+            long before = result.path("sentBefore").asLong();
             long kept = result.path("kept").asLong();
             return Figures.count(result.path("redriven").asLong())
                     + " dead letters were sent back.\n"
+                    + (before == 0 ? "" : Figures.count(before) + " had been sent before.\n")
                     + (kept == 0
                             ? ""
                             : Figures.count(kept) + " were kept, for the reasons above.\n");

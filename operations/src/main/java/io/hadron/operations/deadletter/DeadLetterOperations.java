@@ -9,7 +9,6 @@ import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.Report;
-import io.hadron.operations.data.Backlog;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** Lists, shows, sends back and deletes dead letters. */
 public final class DeadLetterOperations {
@@ -58,7 +56,7 @@ public final class DeadLetterOperations {
 
     private static ObjectNode row(Call call, LetterOwner owner, List<GroupInfo> all) {
         String stream = owner.letters();
-        long records = StreamSize.records(call, stream);
+        long records = records(call, stream);
         String redrive = owner.memory();
         long waiting =
                 all.stream()
@@ -98,35 +96,28 @@ public final class DeadLetterOperations {
     public static void show(Call call, LetterOwner owner, long count, Consumer<ObjectNode> each) {
         RecordJson records = new RecordJson(false);
         AtomicLong shown = new AtomicLong();
-        Backlog.read(
-                call,
-                owner.letters(),
-                StartAt.first(),
-                record -> {
-                    if (shown.get() < count && owner.owns(record)) {
-                        each.accept(DeadLetters.json(record, records));
-                        shown.incrementAndGet();
-                    }
-                    return shown.get() < count;
-                });
+        if (count > 0) {
+            new LetterPages(call, owner, "", Allowance.unlimited())
+                    .show(
+                            null,
+                            null,
+                            records::of,
+                            letter -> {
+                                each.accept(letter);
+                                return shown.incrementAndGet() < count;
+                            });
+        }
     }
 
     /**
-     * Sends at most {@code count} letters back, each only once. The call receives the reason for
-     * each letter that is kept.
-     *
-     * @param target stream for all letters; null = the streams that they come from
+     * Sends letters back, each only once. The call receives the reason for each letter that is
+     * kept. When the time is over, the answer has {@code more} and a {@code cursor}.
      */
     public static Report<ObjectNode> redrive(
-            Call call, LetterOwner owner, @Nullable String target, long count) {
-        Redriving.Result result = new Redriving(call, owner, target).run(count);
-        ObjectNode node =
-                Json.object()
-                        .put(owner.kind(), owner.fullName())
-                        .put("from", owner.letters())
-                        .put("redriven", result.sent())
-                        .put("kept", result.kept());
-        return Report.of(node).withShortfallIf(result.kept() > 0, FailureKind.FAILED);
+            Call call, LetterOwner owner, RedriveOrder order, Allowance allowance) {
+        ObjectNode result = new Redriving(call, owner, order, allowance).run();
+        return Report.of(result)
+                .withShortfallIf(result.path("kept").asLong() > 0, FailureKind.FAILED);
     }
 
     /**
@@ -136,7 +127,7 @@ public final class DeadLetterOperations {
      */
     public static ObjectNode purge(Call call, LetterOwner owner, LongConsumer confirm) {
         String stream = owner.letters();
-        long records = StreamSize.records(call, stream);
+        long records = records(call, stream);
         confirm.accept(records);
         boolean all = true;
         for (PartitionOffsets before : call.admin().offsets(stream, StartAt.latest())) {
@@ -145,10 +136,16 @@ public final class DeadLetterOperations {
                     call.admin().trim(stream, before.partition(), before.committedEnd())
                             >= before.committedEnd();
         }
-        long purged = all ? records : Math.max(0, records - StreamSize.records(call, stream));
+        long purged = all ? records : Math.max(0, records - records(call, stream));
         return Json.object()
                 .put(owner.kind(), owner.fullName())
                 .put("stream", stream)
                 .put("purged", purged);
+    }
+
+    private static long records(Call call, String stream) {
+        return call.admin().offsets(stream, StartAt.first()).stream()
+                .mapToLong(PartitionOffsets::records)
+                .sum();
     }
 }

@@ -3,8 +3,8 @@ package io.hadron.operations.deadletter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Message;
 import io.hadron.operations.Json;
-import io.hadron.operations.data.RecordJson;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The headers that the broker adds to a dead letter. Their names are part of the broker's public
@@ -29,6 +29,9 @@ final class DeadLetters {
 
     private static final Set<String> OWN =
             Set.of(STREAM, PARTITION, OFFSET, GROUP, STAGE, ATTEMPTS, CAUSE, REASON, TIMESTAMP);
+
+    /** Nodes cut reasons here, but any publisher can write a longer header. */
+    private static final int LONGEST_REASON = 1_000;
 
     private DeadLetters() {}
 
@@ -64,8 +67,21 @@ final class DeadLetters {
         return named < 0 ? letter.timestamp() : named;
     }
 
-    static ObjectNode json(Message message, RecordJson records) {
-        ObjectNode record = records.of(message);
+    static String reason(Message letter) {
+        return shortText(letter, REASON);
+    }
+
+    /** A null reason matches every letter. */
+    static boolean hasReason(Message letter, @Nullable String reason) {
+        return reason == null || reason.equals(reason(letter));
+    }
+
+    static String shortText(Message letter, String header) {
+        String text = text(letter, header);
+        return text.substring(0, Math.min(text.length(), LONGEST_REASON));
+    }
+
+    static ObjectNode json(Message message, ObjectNode record) {
         ObjectNode node =
                 Json.object()
                         .put("stream", message.stream())
@@ -84,7 +100,10 @@ final class DeadLetters {
         if (isOfPipeline(message)) {
             node.put("stage", text(message, STAGE));
         }
-        for (String field : new String[] {"key", "keyEncoding", "value", "valueEncoding"}) {
+        for (String field :
+                new String[] {
+                    "key", "keyEncoding", "value", "valueEncoding", "cut", "valueBytes"
+                }) {
             if (record.has(field)) {
                 node.set(field, record.get(field));
             }
@@ -98,7 +117,7 @@ final class DeadLetters {
                     }
                 });
         node.set("headers", headers);
-        return node;
+        return node.put("letter", Letter.of(message).toString());
     }
 
     private static String text(Message message, String name) {

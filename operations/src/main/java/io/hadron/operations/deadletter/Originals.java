@@ -17,8 +17,10 @@ final class Originals {
     private static final String TRUNCATED = DeadLetters.PREFIX + "truncated";
 
     private final HadronClient client;
+    private final Allowance allowance;
 
-    Originals(HadronClient client) {
+    Originals(HadronClient client, Allowance allowance) {
+        this.allowance = allowance;
         this.client = client;
     }
 
@@ -44,7 +46,8 @@ final class Originals {
             return null;
         }
         try (Reader reader =
-                client.reader(stream)
+                allowance
+                        .reader(client, stream)
                         .partitions(Integer.parseInt(partition))
                         .from(StartAt.offset(Long.parseLong(offset)))
                         .open()) {
@@ -70,7 +73,9 @@ final class Originals {
         } catch (NumberFormatException e) {
             return null;
         } catch (HadronException e) {
-            if (e.retryable() || e.code() == ErrorCode.FORBIDDEN) {
+            if (e.retryable()
+                    || e.code() == ErrorCode.FORBIDDEN
+                    || e.code() == ErrorCode.RECORD_TOO_LARGE) {
                 throw e;
             }
             return null;

@@ -36,13 +36,21 @@ class DeadLetterOperationsTest {
     @Test
     void aLetterIsSentBackOnce() {
         assertThat(
-                        DeadLetterOperations.redrive(call, owner, null, 10)
+                        DeadLetterOperations.redrive(
+                                        call,
+                                        owner,
+                                        new RedriveOrder(null, 10, List.of(), null, ""),
+                                        Allowance.unlimited())
                                 .json()
                                 .path("redriven")
                                 .asInt())
                 .isEqualTo(1);
         assertThat(
-                        DeadLetterOperations.redrive(call, owner, null, 10)
+                        DeadLetterOperations.redrive(
+                                        call,
+                                        owner,
+                                        new RedriveOrder(null, 10, List.of(), null, ""),
+                                        Allowance.unlimited())
                                 .json()
                                 .path("redriven")
                                 .asInt())
@@ -52,7 +60,12 @@ class DeadLetterOperationsTest {
 
     @Test
     void aLetterThatCannotBeSentIsKept() {
-        var report = DeadLetterOperations.redrive(call, owner, "default/gone", 10);
+        var report =
+                DeadLetterOperations.redrive(
+                        call,
+                        owner,
+                        new RedriveOrder("default/gone", 10, List.of(), null, ""),
+                        Allowance.unlimited());
         assertThat(report.shortfall()).isEqualTo(FailureKind.FAILED);
         assertThat(call.said())
                 .singleElement()

@@ -85,7 +85,10 @@ class DeadLetterRightsTest {
     private static void redrive(HadronClient client) {
         Call call = new Limited(client);
         DeadLetterOperations.redrive(
-                call, LetterOwner.find(call, LocalCall.NAMES, "billing"), null, 10);
+                call,
+                LetterOwner.find(call, LocalCall.NAMES, "billing"),
+                new RedriveOrder(null, 10, List.of(), null, ""),
+                Allowance.unlimited());
     }
 
     private static Event letterFrom(String stream) {

@@ -60,7 +60,7 @@ class OriginalsTest {
                                 method.getName().equals("header")
                                         ? TRUNCATED.get(String.valueOf(arguments[0]))
                                         : null);
-        return new Originals(client).wholeOf(letter);
+        return new Originals(client, Allowance.unlimited()).wholeOf(letter);
     }
 
     private static Reader fail(ErrorCode code) {

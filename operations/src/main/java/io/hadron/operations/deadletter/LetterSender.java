@@ -1,0 +1,147 @@
+package io.hadron.operations.deadletter;
+
+import io.hadron.client.Event;
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.Publisher;
+import io.hadron.client.Receipt;
+import io.hadron.client.admin.StreamMetadata;
+import io.hadron.operations.Call;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Checks dead letters, and publishes them again. */
+final class LetterSender implements AutoCloseable {
+    private static final int MAX_HEADERS = 1_000;
+
+    private final Call call;
+    private final LetterOwner owner;
+    private final @Nullable String target;
+    private final Originals originals;
+    private final SentBefore sentBefore;
+    private final TreeMap<String, Publisher> publishers = new TreeMap<>();
+    private final TreeMap<String, Boolean> outTables = new TreeMap<>();
+    private final TreeMap<String, String> goneStreams = new TreeMap<>();
+
+    LetterSender(Call call, LetterOwner owner, @Nullable String target, Allowance allowance) {
+        this.call = call;
+        this.owner = owner;
+        this.target = target;
+        this.originals = new Originals(call.client(), allowance);
+        this.sentBefore = new SentBefore(call, allowance);
+    }
+
+    /** Publishes the letter. Returns null if an interrupted redrive has already sent it. */
+    @Nullable CompletableFuture<Receipt> publish(Message letter, int attempt) {
+        String stream = target == null ? letter.header(DeadLetters.STREAM) : target;
+        if (stream == null) {
+            throw refused("its headers do not name the original stream; choose one with --to");
+        }
+        // Any client can publish to the dead-letter stream, so a header proves nothing.
+        boolean known = owner.source().equals(letter.header(DeadLetters.STREAM));
+        if (target == null && !known) {
+            throw refused(
+                    "it names the stream "
+                            + DeadLetters.shortText(letter, DeadLetters.STREAM)
+                            + ", but the "
+                            + owner.kind()
+                            + " consumes "
+                            + owner.source()
+                            + "; to send it anyway, choose a stream with --to");
+        }
+        String gone = goneStreams.get(stream);
+        if (gone != null) {
+            throw refused(gone);
+        }
+        Message whole = known || Originals.isWhole(letter) ? originals.wholeOf(letter) : null;
+        if (whole == null) {
+            throw refused(
+                    "it does not contain the whole record, and the original no longer exists");
+        }
+        try {
+            if (outTables.computeIfAbsent(stream, this::isOutTable)) {
+                throw refused(
+                        stream
+                                + " is an OutTable, and would drop the letter if it knows its id; choose another stream with --to, or move the group back with group seek");
+            }
+            if (attempt > 1 && sentBefore.contains(stream, letter)) {
+                return null;
+            }
+            Publisher publisher = publishers.computeIfAbsent(stream, call.client()::publisher);
+            CompletableFuture<Receipt> receipt = publishFitting(publisher, letter, whole);
+            if (!Originals.isWhole(letter)) {
+                // Such originals are large, and a batch of them would fill the heap.
+                var _ = receipt.handle((_, _) -> true).join();
+            }
+            return receipt;
+        } catch (HadronException.NotFound e) {
+            goneStreams.put(stream, e.fault().message());
+            throw e;
+        }
+    }
+
+    /** An original that fills a limit of its stream has no room for Hadron's own headers. */
+    private CompletableFuture<Receipt> publishFitting(
+            Publisher publisher, Message letter, Message whole) {
+        Event marked = event(letter, whole);
+        if (marked.headers().size() <= MAX_HEADERS) {
+            CompletableFuture<Receipt> receipt = publisher.publishAsync(marked);
+            if (!isTooLarge(receipt)) {
+                return receipt;
+            }
+        }
+        CompletableFuture<Receipt> bare =
+                publisher.publishAsync(
+                        marked.withoutHeader(DeadLetters.REDRIVEN_FROM)
+                                .withoutHeader(ReservedHeaders.INSTANCE)
+                                .withoutHeader(ReservedHeaders.HOPS));
+        if (!isTooLarge(bare)) {
+            call.say(
+                    nameOf(letter)
+                            + " has no room for the header "
+                            + DeadLetters.REDRIVEN_FROM
+                            + ", and is sent without it");
+        }
+        return bare;
+    }
+
+    private static boolean isTooLarge(CompletableFuture<Receipt> receipt) {
+        return receipt.isCompletedExceptionally()
+                && receipt.exceptionNow() instanceof HadronException refusal
+                && refusal.code() == ErrorCode.RECORD_TOO_LARGE;
+    }
+
+    private boolean isOutTable(String stream) {
+        return call.admin().metadata(List.of(stream)).stream().anyMatch(StreamMetadata::outTable);
+    }
+
+    private static HadronException refused(String why) {
+        return HadronException.of(Fault.of(ErrorCode.INVALID_REQUEST, why));
+    }
+
+    static String nameOf(Message letter) {
+        return letter.stream() + "/" + letter.partition() + "/" + letter.offset();
+    }
+
+    private static Event event(Message letter, Message whole) {
+        Event event = Event.record(whole.key(), whole.value());
+        for (RecordHeader header : whole.headers()) {
+            if (!header.key().startsWith(DeadLetters.PREFIX)
+                    && !header.key().equals(DeadLetters.REDRIVEN_FROM)) {
+                event = event.header(header.key(), header.value());
+            }
+        }
+        return event.header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
+    }
+
+    @Override
+    public void close() {
+        publishers.values().forEach(Publisher::close);
+    }
+}
