@@ -3,6 +3,7 @@ package io.hadron.gateway;
 import io.hadron.gateway.admin.AdminRoutes;
 import io.hadron.gateway.caller.Callers;
 import io.hadron.gateway.console.ConsoleFiles;
+import io.hadron.gateway.deadletter.DeadLetterRoutes;
 import io.hadron.gateway.insight.InsightRoutes;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.openapi.OpenApi;
@@ -46,6 +47,7 @@ public final class Gateway implements HttpGateway {
         routes.addAll(new ReadRoutes(budget).routes());
         routes.addAll(new TopicRoutes(budget).routes());
         routes.addAll(new InsightRoutes(host, polls).routes());
+        routes.addAll(new DeadLetterRoutes(budget, polls).routes());
         routes.addAll(new SessionRoutes(host, callers).routes());
 
         Router.Pages pages = new ConsoleFiles();
