@@ -88,6 +88,9 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <snappy.version>1.1.10.12</snappy.version>
     <uplot.version>1.6.30</uplot.version>
+    <inter.version>5.2.5</inter.version>
+    <jetbrains-mono.version>4.5.11</jetbrains-mono.version>
+    <lucide.version>0.468.0</lucide.version>
     <zstd.version>1.5.7-28</zstd.version>
 
     <!-- A module may add Error Prone options of its own here, for instance -Xep:FutureReturnValueIgnored:OFF. -->

@@ -7,7 +7,7 @@ const MARKUP = /innerHTML|outerHTML|insertAdjacentHTML|dangerouslySetInnerHTML/;
 export default [
   js.configs.recommended,
   { rules: { eqeqeq: ['error', 'smart'], 'no-eval': 'error', 'no-var': 'error', 'prefer-const': 'error' } },
-  { files: ['examples/**/*.{js,mjs}', 'tests/lint/*.js'], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ['examples/**/*.{js,mjs}'], languageOptions: { globals: globals.nodeBuiltin } },
   {
     files: ['gateways/**/*.js', 'tests/browser/**/*.js'],
     languageOptions: { globals: globals.browser },

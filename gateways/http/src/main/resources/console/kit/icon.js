@@ -1,6 +1,6 @@
 import { html } from './html.js';
 
-/** @param {{name: string}} props the name of a symbol in assets/icons.svg, which is part of the page */
+/** @param {{name: string}} props Lucide's name; the node adds each icon that a script names to the page */
 export function Icon({ name }) {
   return html`<svg class="icon" aria-hidden="true"><use href=${`#icon-${name}`} /></svg>`;
 }

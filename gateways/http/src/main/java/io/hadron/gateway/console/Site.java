@@ -16,8 +16,17 @@ import org.jspecify.annotations.Nullable;
 final class Site {
     private static final String FOLDER = "console/";
     private static final String INDEX = "index.html";
-    private static final String ICONS = "assets/icons.svg";
     private static final String IMPORT_MAP = "<script type=\"importmap\">";
+
+    /** The build unpacks the fonts and the sprite to this folder. */
+    private static final String UNPACKED = "console-assets/";
+
+    private static final List<String> FONTS =
+            List.of(
+                    "inter-latin-400",
+                    "inter-latin-500",
+                    "inter-latin-600",
+                    "jetbrains-mono-latin-400");
 
     /** The style sheets of later folders override those of earlier ones. */
     private static final List<String> STYLE_ORDER = List.of("style", "kit", "shell", "pages");
@@ -27,15 +36,25 @@ final class Site {
 
     Site() throws IOException {
         List<String> names = Resources.list(FOLDER, INDEX);
+        Icons icons = new Icons();
         for (String name : names) {
-            if (name.matches(".*\\.(js|svg|woff2)") && !name.equals(ICONS)) {
-                files.put(name, new StaticFile(name, Resources.bytes(FOLDER + name)));
+            if (name.endsWith(".js") || name.endsWith(".svg")) {
+                String text = Resources.text(FOLDER + name);
+                icons.collect(text);
+                add(name, text);
             }
+        }
+        for (String font : FONTS) {
+            String name = "fonts/" + font + ".woff2";
+            files.put(
+                    name, new StaticFile(name, Resources.bytes(UNPACKED + font + "-normal.woff2")));
         }
         // Browsers differ on the directive for a sprite in its own file, so it joins the page.
         String page =
                 Resources.text(FOLDER + INDEX)
-                        .replace("<!-- icons -->", Resources.text(FOLDER + ICONS));
+                        .replace(
+                                "<!-- icons -->",
+                                icons.pickFrom(Resources.text(UNPACKED + "sprite.svg")));
         add(INDEX, page);
         add("console.css", styleSheet(names));
         add("lib/preact.js", Resources.webJar("preact", "dist/preact.module.js"));
