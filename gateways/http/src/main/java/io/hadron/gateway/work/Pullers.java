@@ -1,0 +1,130 @@
+package io.hadron.gateway.work;
+
+import io.hadron.client.Fault;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.Puller;
+import io.hadron.gateway.caller.Caller;
+import io.hadron.proto.ErrorCode;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The pullers of a node: one for each client and source, while receives or tickets use it.
+ * Thread-safe.
+ */
+final class Pullers implements AutoCloseable {
+    private static final Duration CLOSE_TIME = Duration.ofSeconds(3);
+
+    private final Map<Key, Shared<?>> open = new HashMap<>();
+    private boolean closed;
+
+    private record Key(HadronClient client, String source) {}
+
+    /** A puller with the number of its users. */
+    final class Shared<T> {
+        private final CompletableFuture<Puller<T>> puller = new CompletableFuture<>();
+        private final Caller caller;
+        private final Duration idle;
+        private int users;
+        private long usedNanos;
+
+        private Shared(Caller caller, Duration idle) {
+            this.caller = caller;
+            this.idle = idle;
+        }
+
+        /** Waits until the puller is open. */
+        Puller<T> puller() {
+            return Futures.join(puller);
+        }
+
+        boolean hasEnded() {
+            return puller.isDone()
+                    && (puller.isCompletedExceptionally() || !puller.join().isOpen());
+        }
+
+        void retain() {
+            synchronized (Pullers.this) {
+                users++;
+            }
+        }
+
+        void release() {
+            synchronized (Pullers.this) {
+                users--;
+                usedNanos = System.nanoTime();
+            }
+        }
+
+        private CompletableFuture<Void> close() {
+            return puller.thenAcceptAsync(Puller::close, Thread::startVirtualThread)
+                    .whenComplete((_, _) -> caller.close());
+        }
+    }
+
+    static HadronException stopping() {
+        return HadronException.of(
+                Fault.of(
+                                ErrorCode.SHUTTING_DOWN,
+                                HadronException.Outcome.DEFINITE,
+                                "this node is stopping")
+                        .withAdvice("Repeat the request on another node."));
+    }
+
+    /** Returns the caller's puller, and opens it if there is none. The caller releases it. */
+    <T> Shared<T> acquire(Caller caller, Source<T> source) {
+        Key key = new Key(caller.client(), source.name());
+        Shared<T> fresh;
+        synchronized (this) {
+            if (closed) {
+                throw stopping();
+            }
+            @SuppressWarnings("unchecked") // the name of a source includes its kind
+            Shared<T> known = (Shared<T>) open.get(key);
+            if (known != null && !known.hasEnded()) {
+                known.retain();
+                return known;
+            }
+            if (known != null) {
+                known.close();
+            }
+            fresh = new Shared<>(caller.retain(), source.idle());
+            fresh.retain();
+            open.put(key, fresh);
+        }
+        fresh.caller.onEnd(_ -> fresh.close());
+        fresh.puller.completeAsync(() -> source.open().apply(key.client), Runnable::run);
+        return fresh;
+    }
+
+    /** Closes the pullers that have ended, or have been without users for their time. */
+    synchronized void sweep() {
+        long now = System.nanoTime();
+        open.values()
+                .removeIf(each -> {
+                    boolean over =
+                            each.hasEnded()
+                                    || (each.users == 0
+                                            && now - each.usedNanos > each.idle.toNanos());
+                    if (over) {
+                        each.close();
+                    }
+                    return over;
+                });
+    }
+
+    @Override
+    public void close() {
+        List<CompletableFuture<Void>> closing;
+        synchronized (this) {
+            closed = true;
+            closing = open.values().stream().map(Shared::close).toList();
+            open.clear();
+        }
+        Futures.awaitAll(closing, CLOSE_TIME);
+    }
+}
