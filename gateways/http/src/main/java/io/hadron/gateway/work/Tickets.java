@@ -1,0 +1,214 @@
+package io.hadron.gateway.work;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.Claim;
+import io.hadron.client.Event;
+import io.hadron.client.HadronException;
+import io.hadron.client.StageOutcome;
+import io.hadron.gateway.route.ApiFailure;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts that this node has handed out. A ticket is the node's id, a dot, and 128 random
+ * bits. Thread-safe.
+ */
+final class Tickets {
+    static final int MAX_OPEN = 10_000;
+    static final Duration LONGEST_LEASE = Duration.ofHours(1);
+    private static final Duration LONGEST_TASK = Duration.ofDays(7);
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,10})\\.[0-9a-f]{32}");
+
+    private final String node;
+    private final SecureRandom random = new SecureRandom();
+    private final Map<String, Ticket> open = new ConcurrentHashMap<>();
+    private final AtomicInteger free = new AtomicInteger(MAX_OPEN);
+
+    Tickets(String node) {
+        this.node = node;
+    }
+
+    /** Returns the node that has issued a ticket; null = the text is no ticket. */
+    static @Nullable String nodeOf(String ticket) {
+        Matcher parts = FORM.matcher(ticket);
+        return parts.matches() ? parts.group(1) : null;
+    }
+
+    /** Returns the number of free places, or throws if there is none. */
+    int room() {
+        return require(free.get());
+    }
+
+    /** Takes up to this many places, at least one. Each is for {@link #issue} or {@link #free}. */
+    int reserve(int wanted) {
+        return require(Math.min(wanted, free.getAndUpdate(now -> Math.max(0, now - wanted))));
+    }
+
+    void free(int places) {
+        free.addAndGet(places);
+    }
+
+    private static int require(int places) {
+        if (places == 0) {
+            throw ApiFailure.overloaded(
+                    "this node has " + MAX_OPEN + " open tickets",
+                    "Settle some tickets, or receive through another node.");
+        }
+        return places;
+    }
+
+    /**
+     * Returns a new ticket.
+     *
+     * @param taskKey the idempotency key of a task; null for other work
+     */
+    String issue(String caller, Claim claim, @Nullable String taskKey, Pullers.Shared<?> puller) {
+        byte[] bits = new byte[16];
+        random.nextBytes(bits);
+        String id = node + "." + HexFormat.of().formatHex(bits);
+        puller.retain();
+        open.put(id, new Ticket(id, caller, claim, taskKey, puller));
+        return id;
+    }
+
+    /** Ends a ticket that has not reached its caller. */
+    void withdraw(String id) {
+        Ticket ticket = open.get(id);
+        if (ticket != null) {
+            ticket.withdraw();
+        }
+    }
+
+    /**
+     * Returns the result. The future never fails. Another caller's ticket looks like an unknown
+     * one.
+     */
+    CompletableFuture<ObjectNode> settle(String caller, Settlement settlement) {
+        Ticket ticket = open.get(settlement.ticket());
+        if (ticket == null || !ticket.caller.equals(caller)) {
+            return CompletableFuture.completedFuture(Results.stale(settlement.ticket()));
+        }
+        try {
+            return ticket.settle(settlement)
+                    .exceptionally(failure -> Results.failed(ticket.id, Futures.errorOf(failure)));
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.completedFuture(
+                    Results.unsuitable(ticket.id, String.valueOf(e.getMessage())));
+        } catch (HadronException e) {
+            return CompletableFuture.completedFuture(
+                    Results.unsuitable(ticket.id, e.fault().message()));
+        }
+    }
+
+    /** Ends the tickets whose lease or puller has ended. */
+    void sweep() {
+        open.values().forEach(Ticket::expireIfOver);
+    }
+
+    private final class Ticket {
+        private final String id;
+        private final String caller;
+        private final Claim claim;
+        private final @Nullable String taskKey;
+        private final Pullers.Shared<?> puller;
+        private long deadlineNanos;
+        private boolean ended;
+
+        Ticket(
+                String id,
+                String caller,
+                Claim claim,
+                @Nullable String taskKey,
+                Pullers.Shared<?> puller) {
+            this.id = id;
+            this.caller = caller;
+            this.claim = claim;
+            this.taskKey = taskKey;
+            this.puller = puller;
+            this.deadlineNanos = System.nanoTime() + claim.time().toNanos();
+        }
+
+        synchronized void expireIfOver() {
+            if (!ended && puller.hasEnded()) {
+                end();
+            } else if (!ended && System.nanoTime() - deadlineNanos > 0) {
+                end();
+                claim.expire();
+            }
+        }
+
+        synchronized void withdraw() {
+            if (!ended) {
+                end();
+                claim.release();
+            }
+        }
+
+        private void end() {
+            ended = true;
+            open.remove(id);
+            free(1);
+            puller.release();
+        }
+
+        synchronized CompletableFuture<ObjectNode> settle(Settlement settlement) {
+            expireIfOver();
+            if (ended) {
+                return CompletableFuture.completedFuture(Results.stale(id));
+            }
+            if (settlement.taskKey() != null && !settlement.taskKey().equals(taskKey)) {
+                throw new IllegalArgumentException("the idempotencyKey names another task");
+            }
+            CompletableFuture<ObjectNode> result =
+                    switch (settlement.verdict()) {
+                        case Verdict.Ack _ -> ok(claim.ack());
+                        case Verdict.Reply(Event reply) -> ok(claim.reply(reply));
+                        case Verdict.Extend(Duration time) -> ok(extend(time));
+                        case Verdict.Result(StageOutcome.Reject reject) ->
+                                ok(claim.reject(reject.reason()));
+                        case Verdict.Result(StageOutcome.RetryLater retry) ->
+                                ok(claim.retry(retry.delay(), retry.reason()));
+                        case Verdict.Result(StageOutcome.Done done) ->
+                                claim.complete(done).thenApply(this::completed);
+                    };
+            if (!(settlement.verdict() instanceof Verdict.Extend)) {
+                end();
+            }
+            return result;
+        }
+
+        private ObjectNode completed(boolean withNotices) {
+            return withNotices ? Results.ok(id) : Results.ok(id).put("noticesDropped", true);
+        }
+
+        private CompletableFuture<Void> extend(Duration time) {
+            if (time.compareTo(taskKey == null ? LONGEST_LEASE : LONGEST_TASK) > 0) {
+                throw new IllegalArgumentException(
+                        "extend is at most 1h for a message, and 7d for a task");
+            }
+            CompletableFuture<Void> extended = claim.extend(time);
+            long now = System.nanoTime();
+            deadlineNanos = now + Math.max(deadlineNanos - now, time.toNanos());
+            // The worker drops a stale ticket, which must not keep its place for the new time.
+            return extended.whenCompleteAsync(
+                    (_, failure) -> {
+                        if (failure != null) {
+                            withdraw();
+                        }
+                    },
+                    Thread::startVirtualThread);
+        }
+
+        private CompletableFuture<ObjectNode> ok(CompletableFuture<Void> durable) {
+            return durable.thenApply(_ -> Results.ok(id));
+        }
+    }
+}
