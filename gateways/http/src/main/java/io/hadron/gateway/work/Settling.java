@@ -1,0 +1,189 @@
+package io.hadron.gateway.work;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.TopicMessage;
+import io.hadron.gateway.route.ApiFailure;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Settles the tickets of this node, and sends the others to their nodes. Thread-safe. */
+final class Settling {
+    private static final int FORWARDED_BYTES = 500 << 10;
+    private static final int FORWARDED_ITEMS = 128;
+    private static final int MAX_PARCELS = 256;
+
+    /** The longest wait for a commit. A forwarding node waits longer, to hear that result. */
+    private static final Duration COMMIT_TIME = Duration.ofSeconds(20);
+
+    private static final Duration FORWARD_TIME = Duration.ofSeconds(25);
+
+    private final String node;
+    private final Tickets tickets;
+    private final Supplier<HadronClient> nodeClient;
+
+    private record Pending(Settlement settlement, CompletableFuture<ObjectNode> result) {
+        String ticket() {
+            return settlement.ticket();
+        }
+
+        ObjectNode resultNow() {
+            return result.isDone()
+                    ? result.join()
+                    : Results.unknown(ticket(), "the verdict was not confirmed in time");
+        }
+    }
+
+    /** The settlements of one request to another node. */
+    private static final class Parcel {
+        final String node;
+        final List<Pending> items = new ArrayList<>();
+        int bytes;
+
+        Parcel(String node) {
+            this.node = node;
+        }
+
+        void answered(TopicMessage reply) {
+            JsonNode results;
+            try {
+                results = Json.parse(String.valueOf(reply.valueText()));
+            } catch (JsonProcessingException e) {
+                throw new UncheckedIOException(e);
+            }
+            for (int i = 0; i < items.size(); i++) {
+                Pending item = items.get(i);
+                boolean fits = item.ticket().equals(Json.text(results.path(i), "ticket"));
+                item.result.complete(
+                        fits
+                                ? (ObjectNode) results.path(i)
+                                : Results.unknown(
+                                        item.ticket(), "node " + node + " gave no result"));
+            }
+        }
+
+        void failed(HadronException error) {
+            items.forEach(item -> item.result.complete(Results.unanswered(item.ticket(), error)));
+        }
+    }
+
+    Settling(String node, Tickets tickets, Supplier<HadronClient> nodeClient) {
+        this.node = node;
+        this.tickets = tickets;
+        this.nodeClient = nodeClient;
+    }
+
+    static String topicOf(String node) {
+        return "_hadron.gateway." + node;
+    }
+
+    /**
+     * Returns one result for each settlement, in their order. If it throws, nothing was settled.
+     */
+    List<ObjectNode> anywhere(String caller, List<Settlement> settlements, Duration timeout) {
+        List<Pending> all =
+                settlements.stream()
+                        .map(each -> new Pending(each, new CompletableFuture<>()))
+                        .toList();
+        // A forwarded request must not keep its bytes after the request that has paid for them.
+        Duration time =
+                Duration.ofMillis(Math.clamp(timeout.toMillis(), 1, FORWARD_TIME.toMillis()));
+        pack(all).forEach(parcel -> forward(caller, parcel, time));
+        for (Pending each : all) {
+            if (ownerOf(each).equals(node)) {
+                tickets.settle(caller, each.settlement).thenAccept(each.result::complete);
+            }
+        }
+        return results(all, time.plusMillis(500));
+    }
+
+    /** As {@link #anywhere}, for settlements that another node has forwarded. */
+    List<ObjectNode> here(String caller, List<Settlement> settlements) {
+        return results(
+                settlements.stream()
+                        .map(each -> new Pending(each, tickets.settle(caller, each)))
+                        .toList(),
+                COMMIT_TIME);
+    }
+
+    private static List<ObjectNode> results(List<Pending> all, Duration time) {
+        Futures.awaitAll(all.stream().map(Pending::result).toList(), time);
+        return all.stream().map(Pending::resultNow).toList();
+    }
+
+    private String ownerOf(Pending item) {
+        return Objects.requireNonNullElse(Tickets.nodeOf(item.ticket()), node);
+    }
+
+    private List<Parcel> pack(List<Pending> all) {
+        List<Parcel> parcels = new ArrayList<>();
+        Map<String, Parcel> latest = new HashMap<>();
+        for (Pending item : all) {
+            String owner = ownerOf(item);
+            if (owner.equals(node)) {
+                continue;
+            }
+            int bytes = item.settlement.json().toString().getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > FORWARDED_BYTES) {
+                throw ApiFailure.tooLarge(
+                        "a settlement for node " + owner + " is too large to forward: over 500 KiB",
+                        "Nothing was settled. Send it to node " + owner + ".");
+            }
+            Parcel parcel = latest.get(owner);
+            if (parcel == null
+                    || parcel.items.size() == FORWARDED_ITEMS
+                    || parcel.bytes + bytes > FORWARDED_BYTES) {
+                parcel = new Parcel(owner);
+                latest.put(owner, parcel);
+                parcels.add(parcel);
+            }
+            parcel.items.add(item);
+            parcel.bytes += bytes;
+        }
+        if (parcels.size() > MAX_PARCELS) {
+            throw OperationFailure.usage(
+                    "the tickets belong to too many nodes",
+                    "Nothing was settled. Send fewer at once.");
+        }
+        return parcels;
+    }
+
+    /**
+     * Names the caller in the key, and sends no token. The topic needs a right on {@code _hadron}.
+     */
+    private void forward(String caller, Parcel parcel, Duration time) {
+        String body =
+                parcel.items.stream()
+                        .map(item -> item.settlement.json())
+                        .collect(Collectors.joining(",", "[", "]"));
+        try {
+            nodeClient
+                    .get()
+                    .topics()
+                    .requestAsync(topicOf(parcel.node), Event.record(caller, body), time)
+                    .thenAccept(parcel::answered)
+                    .whenComplete((_, failure) -> {
+                        if (failure != null) {
+                            parcel.failed(Futures.errorOf(failure));
+                        }
+                    });
+        } catch (HadronException e) {
+            parcel.failed(e);
+        }
+    }
+}
