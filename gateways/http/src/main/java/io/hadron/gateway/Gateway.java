@@ -13,6 +13,7 @@ import io.hadron.gateway.route.Route;
 import io.hadron.gateway.route.Router;
 import io.hadron.gateway.session.SessionRoutes;
 import io.hadron.gateway.topics.TopicRoutes;
+import io.hadron.gateway.work.WorkRoutes;
 import io.hadron.server.gateway.GatewayHost;
 import io.hadron.server.gateway.HttpExchange;
 import io.hadron.server.gateway.HttpGateway;
@@ -46,6 +47,7 @@ public final class Gateway implements HttpGateway {
         routes.addAll(new PublishRoutes(budget).routes());
         routes.addAll(new ReadRoutes(budget).routes());
         routes.addAll(new TopicRoutes(budget).routes());
+        routes.addAll(closing(new WorkRoutes(host, callers)).routes());
         routes.addAll(new InsightRoutes(host, polls).routes());
         routes.addAll(new DeadLetterRoutes(budget, polls).routes());
         routes.addAll(new SessionRoutes(host, callers).routes());

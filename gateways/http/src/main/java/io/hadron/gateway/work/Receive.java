@@ -1,0 +1,196 @@
+package io.hadron.gateway.work;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.Claim;
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
+import io.hadron.client.Offer;
+import io.hadron.gateway.route.ApiFailure;
+import io.hadron.gateway.route.Request;
+import io.hadron.operations.Json;
+import io.hadron.proto.ErrorCode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** One receive. An attempt begins only when its answer has memory, a ticket and an open socket. */
+final class Receive<T> {
+    private static final Duration TAKE_TIME = Duration.ofSeconds(20);
+
+    /** Offers that a seek or a pause has withdrawn must not use up a short wait. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The objects and the ticket of one item in the answer. */
+    private static final long ITEM_BYTES = 1 << 10;
+
+    private static final long LARGEST_ITEM = (8 << 20) + ITEM_BYTES;
+
+    /** A control character takes six bytes in JSON. A larger item might never find memory. */
+    private static final long LARGEST_JSON = 14 << 20;
+
+    private final Request request;
+    private final Source<T> source;
+    private final Pullers.Shared<T> puller;
+    private final Tickets tickets;
+    private final Duration lease;
+    private final List<String> issued = new ArrayList<>();
+    private long charged;
+
+    Receive(
+            Request request,
+            Source<T> source,
+            Pullers.Shared<T> puller,
+            Tickets tickets,
+            Duration lease) {
+        this.request = request;
+        this.source = source;
+        this.puller = puller;
+        this.tickets = tickets;
+        this.lease = lease;
+    }
+
+    List<ObjectNode> await(int max, Duration wait) {
+        long endNanos = System.nanoTime() + wait.toNanos();
+        CompletableFuture<Void> gone = new CompletableFuture<>();
+        request.exchange().onClose(() -> gone.complete(null));
+        request.afterAnswer(delivered -> {
+            if (!delivered) {
+                issued.forEach(tickets::withdraw);
+            }
+        });
+        while (true) {
+            List<Offer<T>> offers = pull(max, endNanos, gone);
+            try {
+                if (offers.isEmpty() || !request.exchange().isOpen()) {
+                    return List.of();
+                }
+                request.caller().check();
+                List<ObjectNode> items = take(offers, render(offers));
+                if (!items.isEmpty() || System.nanoTime() - endNanos > GRACE_NANOS) {
+                    return items;
+                }
+            } finally {
+                offers.forEach(Offer::close);
+            }
+        }
+    }
+
+    private List<Offer<T>> pull(int max, long endNanos, CompletableFuture<Void> gone) {
+        try {
+            Duration left = Duration.ofNanos(endNanos - System.nanoTime());
+            var pull = puller.puller().pull(Math.min(max, tickets.room()), left);
+            gone.thenRun(() -> pull.complete(List.of()));
+            return Futures.join(pull);
+        } catch (HadronException e) {
+            request.caller().check();
+            throw e instanceof HadronException.Closed ? Pullers.stopping() : e;
+        }
+    }
+
+    private List<ObjectNode> render(List<Offer<T>> offers) {
+        chargeUpTo(offers.stream().mapToLong(offer -> offer.bytes() + ITEM_BYTES).sum());
+        List<ObjectNode> items = new ArrayList<>();
+        long answerBytes = 0;
+        for (Offer<T> offer : offers) {
+            items.add(json(offer));
+            long bytes = sizeOf(items.getLast());
+            if (bytes > LARGEST_JSON) {
+                throw tooLarge(offer, offer + " has more than 14 MiB as JSON");
+            }
+            answerBytes += bytes + ITEM_BYTES;
+        }
+        chargeUpTo(answerBytes);
+        return items;
+    }
+
+    private ObjectNode json(Offer<T> offer) {
+        try {
+            if (offer.bytes() <= LARGEST_ITEM) {
+                return source.json().apply(offer);
+            }
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.RECORD_TOO_LARGE) {
+                throw e;
+            }
+        }
+        throw tooLarge(offer, offer + " has more than the 8 MiB that HTTP carries");
+    }
+
+    private void chargeUpTo(long bytes) {
+        if (bytes > charged) {
+            request.charge(bytes - charged);
+            charged = bytes;
+        }
+    }
+
+    private static long sizeOf(ObjectNode item) {
+        var counter =
+                new OutputStream() {
+                    long bytes;
+
+                    @Override
+                    public void write(int value) {
+                        bytes++;
+                    }
+
+                    @Override
+                    public void write(byte[] part, int from, int length) {
+                        bytes += length;
+                    }
+                };
+        try {
+            Json.write(item, counter);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return counter.bytes;
+    }
+
+    /** Counts a failed attempt. Otherwise the same record would come first in every receive. */
+    private ApiFailure tooLarge(Offer<T> offer, String problem) {
+        Futures.awaitAll(
+                List.of(offer.take(lease).thenCompose(claim -> claim.retry(null, problem))),
+                TAKE_TIME);
+        return ApiFailure.tooLarge(
+                problem + "; its attempt has failed",
+                "Receive again for other work. The Java client and the command line can handle it.");
+    }
+
+    /** Begins the attempts, and returns the items that are still due, with their tickets. */
+    private List<ObjectNode> take(List<Offer<T>> offers, List<ObjectNode> items) {
+        List<ObjectNode> taken = new ArrayList<>();
+        int places = tickets.reserve(offers.size());
+        try {
+            List<CompletableFuture<Claim>> claims =
+                    offers.stream().limit(places).map(offer -> offer.take(lease)).toList();
+            Futures.awaitAll(claims, TAKE_TIME);
+            for (int i = 0; i < places; i++) {
+                CompletableFuture<Claim> claim = claims.get(i);
+                if (claim.state() == Future.State.SUCCESS) {
+                    String taskKey = Json.text(items.get(i), "idempotencyKey");
+                    issued.add(
+                            tickets.issue(
+                                    request.caller().id(), claim.resultNow(), taskKey, puller));
+                    taken.add(items.get(i).put("ticket", issued.getLast()));
+                } else {
+                    claim.thenAccept(Claim::release);
+                }
+            }
+            if (taken.isEmpty() && !claims.stream().allMatch(Future::isDone)) {
+                String problem = "the leader of " + source.name() + " has not confirmed in time";
+                throw HadronException.of(
+                        Fault.of(ErrorCode.UNAVAILABLE, HadronException.Outcome.UNKNOWN, problem)
+                                .withAdvice("Receive again."));
+            }
+            return taken;
+        } finally {
+            tickets.free(places - taken.size());
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.hadron.gateway.work;
+
+import io.hadron.client.ReadMemory;
+import io.hadron.gateway.caller.Callers;
+import io.hadron.gateway.records.ReadBuffers;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.OperationFailure;
+import io.hadron.server.gateway.GatewayHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The routes that receive and settle. Their threads start with the first receive. */
+public final class WorkRoutes implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkRoutes.class);
+    private static final long SWEEP_MS = 100;
+
+    private static final Param<Integer> MAX =
+            Param.integer("max", 1, 1_000, "The most items in the answer.").orElse("1");
+    private static final Param<Duration> WAIT =
+            Param.duration("wait", Duration.ofSeconds(60), "The longest wait for the first item.")
+                    .orElse("5s");
+    private static final Param<Duration> LEASE =
+            Param.duration(
+                            "lease",
+                            Tickets.LONGEST_LEASE,
+                            "The time to settle. After it, the attempt has failed.")
+                    .orElse("30s");
+
+    private final ReadMemory memory;
+    private final Pullers pullers = new Pullers();
+    private final Tickets tickets;
+    private final Settling settling;
+    private final ForwardedSettlements forwarded;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofVirtual().name("http-leases").factory());
+    private boolean started;
+
+    public WorkRoutes(GatewayHost host, Callers callers) {
+        String node = String.valueOf(host.node());
+        this.memory = new ReadBuffers(host.memory());
+        this.tickets = new Tickets(node);
+        this.settling = new Settling(node, tickets, callers::nodeClient);
+        this.forwarded = new ForwardedSettlements(node, settling, callers::nodeClient, memory);
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.post("/groups/{namespace}/{name}/receive", "Receives messages of a group.")
+                        .command("group next", "sub")
+                        .params(MAX, WAIT, LEASE)
+                        .handle(this::messages),
+                Route.post(
+                                "/pipelines/{namespace}/{name}/stages/{stage}/receive",
+                                "Receives tasks of a stage.")
+                        .command("pipeline work")
+                        .params(MAX, WAIT)
+                        .handle(this::tasks),
+                Route.post("/topics/{topic}/receive", "Receives requests on a pattern of topics.")
+                        .command("topic reply")
+                        .params(MAX, WAIT, LEASE)
+                        .handle(this::requests),
+                Route.post("/settle", "Settles tickets of any node.")
+                        .body(
+                                "application/json",
+                                "An array of objects, each with a ticket and one of ack, outputs, reply, retryAfter, reject and extend.")
+                        .handle(this::settle));
+    }
+
+    private Answer messages(Request request) {
+        return receive(
+                request,
+                Source.group(request.names().ref("Group", request.group()), memory),
+                lease(request));
+    }
+
+    private Answer tasks(Request request) {
+        return receive(
+                request,
+                Source.stage(request.pipeline(), request.path("stage"), memory),
+                Duration.ZERO);
+    }
+
+    private Answer requests(Request request) {
+        return receive(request, Source.topics(request.path("topic"), memory), lease(request));
+    }
+
+    private static Duration lease(Request request) {
+        if (!request.get(LEASE).isPositive()) {
+            throw OperationFailure.usage("lease must be above 0", "Use a time such as lease=30s.");
+        }
+        return request.get(LEASE);
+    }
+
+    private <T> Answer receive(Request request, Source<T> source, Duration lease) {
+        start();
+        forwarded.awaitStart();
+        Pullers.Shared<T> puller = pullers.acquire(request.caller(), source);
+        try {
+            return Answer.json(
+                    new Receive<>(request, source, puller, tickets, lease)
+                            .await(request.get(MAX), request.get(WAIT)));
+        } finally {
+            puller.release();
+        }
+    }
+
+    private Answer settle(Request request) {
+        List<Settlement> settlements = Settlement.parseAll(request.text(), request::charge);
+        return Answer.json(
+                settling.anywhere(request.caller().id(), settlements, request.timeout()));
+    }
+
+    private synchronized void start() {
+        if (!started && !timer.isShutdown()) {
+            started = true;
+            forwarded.start();
+            timer.scheduleWithFixedDelay(this::sweep, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void sweep() {
+        try {
+            tickets.sweep();
+            pullers.sweep();
+        } catch (RuntimeException e) { // it would end the timer, and no lease would expire again
+            LOG.error("Failed to expire leases", e);
+        }
+    }
+
+    /**
+     * Ends the waiting receives, and lets sent verdicts finish. Open tickets go to other workers.
+     */
+    @Override
+    public void close() {
+        synchronized (this) {
+            timer.shutdownNow();
+        }
+        pullers.close();
+        forwarded.close();
+    }
+}
