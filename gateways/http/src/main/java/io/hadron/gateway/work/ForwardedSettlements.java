@@ -107,12 +107,12 @@ final class ForwardedSettlements implements AutoCloseable {
                             bytes -> charged.set(charge(bytes)));
             List<ObjectNode> results =
                     settling.here(String.valueOf(request.keyText()), settlements);
-            claim.reply(Event.record(null, Json.compact(Json.array().addAll(results))));
+            var _ = claim.reply(Event.record(null, Json.compact(Json.array().addAll(results))));
         } catch (RuntimeException e) {
             if (e instanceof ApiFailure refusal && refusal.status() == 429) {
                 claim.release();
             } else {
-                claim.reject(String.valueOf(e.getMessage()));
+                var _ = claim.reject(String.valueOf(e.getMessage()));
             }
         } finally {
             memory.give(charged.get());

@@ -1,0 +1,91 @@
+package io.hadron.gateway.work;
+
+import static io.hadron.gateway.TestNode.until;
+import static io.hadron.gateway.work.Shop.ACK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.gateway.Http;
+import io.hadron.gateway.TestNode;
+import io.hadron.launch.LocalPorts;
+import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.node.HadronNode;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ForwardingTest {
+    private static Map<String, String> settings(String id) {
+        Map<String, String> settings =
+                new HashMap<>(
+                        Map.of(
+                                "HADRON_NODE_ID",
+                                id,
+                                "HADRON_SECURITY_MODE",
+                                "required",
+                                "HADRON_CLUSTER_SECRET",
+                                "a secret for tests only, long enough for any mode"));
+        for (String port : List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")) {
+            settings.put("HADRON_" + port + "_PORT", Integer.toString(LocalPorts.free()));
+        }
+        return settings;
+    }
+
+    @Test
+    void ticketsWorkOnEveryNodeUntilTheirOwnStops(@TempDir Path data) throws Exception {
+        try (TestNode first = TestNode.start(settings("first"))) {
+            Shop admin = Shop.on(first, "", "maxInFlight: 20000");
+            String token = admin.token("a");
+            Shop here = admin.through(first.http(token));
+            Map<String, String> settings = settings("second");
+            settings.put("HADRON_NODE_DATA", data.toString());
+            settings.put("HADRON_CLUSTER_JOIN", URI.create(first.url()).getAuthority());
+            JsonNode held;
+            CompletableFuture<Integer> waiting;
+            try (HadronNode second =
+                    HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
+                Shop there =
+                        admin.through(
+                                Http.at("http://127.0.0.1:" + second.adminPort())
+                                        .with("Authorization", "Bearer " + token));
+                until(() -> there.http().post("/settle", "[]").status() == 200);
+                admin.publish(Collections.nCopies(10_001, "a").toArray(String[]::new));
+                List<JsonNode> items = there.many(10_000);
+                assertThat(items.stream().filter(item -> item.get("attempt").asInt() > 1).count())
+                        .as(() -> admin.admin().group(admin.name("billing")).toString())
+                        .isZero();
+                there.http().post(there.group()).error(429);
+                assertThat(admin.settle(items.getFirst(), ACK))
+                        .as("another caller's ticket")
+                        .isEqualTo("STALE_DELIVERY");
+                here.http()
+                        .post(
+                                "/settle",
+                                Shop.body(
+                                        items.subList(0, 1),
+                                        "'reject':'" + "x".repeat(500 << 10) + "'"))
+                        .error(413);
+                assertThat(Set.copyOf(here.settle(items, ACK))).containsOnly("OK");
+
+                held = there.one(there.group() + "lease=1h&");
+                assertThat(held.get("attempt").asInt()).isEqualTo(1);
+                waiting = there.waiting();
+            }
+            assertThat(waiting.join()).isEqualTo(503);
+            assertThat(here.one(here.group()).get("offset")).isEqualTo(held.get("offset"));
+            JsonNode result =
+                    here.http().post("/settle?timeout=100ms", Shop.body(List.of(held), ACK)).ok();
+            assertThat(result.at("/0/result").asText())
+                    .isIn("STALE_DELIVERY", "UNAVAILABLE", "UNKNOWN");
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.hadron.gateway.work;
+
+import static io.hadron.gateway.TestNode.until;
+import static io.hadron.gateway.work.Shop.ACK;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.Offer;
+import io.hadron.client.Puller;
+import io.hadron.gateway.TestNode;
+import io.hadron.gateway.records.ReadBuffers;
+import io.hadron.proto.ErrorCode;
+import io.hadron.server.gateway.MemoryBudget;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class WorkLimitsTest {
+    @Test
+    void aBadRequestSettlesNothing() {
+        Shop shop = Shop.open("", "");
+        for (String query : List.of("max=1001", "max=0", "wait=61s", "lease=61m", "lease=0s")) {
+            shop.http().post(shop.group() + query).error(400);
+        }
+        shop.publish("a");
+        String good = Shop.body(List.of(shop.one(shop.group() + "lease=1h&")), ACK);
+        for (String bad :
+                List.of(
+                        "1",
+                        "{",
+                        "{'ack':true}",
+                        "{'ticket':'t'}",
+                        "{'ticket':'t','ack':false}",
+                        "{'ticket':'t','outputs':null}",
+                        "{'ticket':'t','ack':true,'reject':'x'}",
+                        "{'ticket':'t','reject':'x','reject':'y'}",
+                        "{'ticket':'t','retryAfter':10}",
+                        "{'ticket':'t','extend':'soon'}",
+                        "{'ticket':'t','reply':'49'}")) {
+            shop.http()
+                    .post("/settle", good.replace("]", "," + bad.replace('\'', '"') + "]"))
+                    .error(400);
+        }
+        shop.http().post("/settle", "").error(400);
+        shop.http().post("/settle", "[{\"reply\":[" + "{},".repeat(300_000) + "1]}]").error(413);
+        assertThat(
+                        shop.http()
+                                .post("/settle", good.getBytes(StandardCharsets.UTF_16))
+                                .ok()
+                                .at("/0/result")
+                                .asText())
+                .isEqualTo("OK");
+    }
+
+    @Test
+    void aRecordAbove8MibFailsItsAttemptAndBlocksNoOther() {
+        Shop shop = Shop.open("maxRecordSize: 16MiB", "maxDeliveries: 1, deadLetter: out");
+        shop.publish("x".repeat(13 << 20), "y".repeat(8_000_000));
+        assertThat(
+                        shop.http()
+                                .post(shop.group() + "wait=60s&max=5")
+                                .error(413)
+                                .get("message")
+                                .asText())
+                .contains("orders/0/");
+        assertThat(shop.one(shop.group()).get("value").asText().length()).isEqualTo(8_000_000);
+    }
+
+    @Test
+    void prefetchIsPaidForAndGoesBackWithoutMemory() {
+        Shop shop = Shop.open("", "");
+        shop.publish(Collections.nCopies(8, "x".repeat(600_000)).toArray(String[]::new));
+        MemoryBudget budget = new MemoryBudget(32 << 20);
+        try (Puller<Message> puller =
+                shop.node()
+                        .client()
+                        .subscription(shop.name("orders"))
+                        .group("billing")
+                        .puller(new ReadBuffers(budget))) {
+            long others = (30 << 20) - 100_000;
+            assertThat(budget.tryReserve(others)).isTrue();
+            assertThatThrownBy(() -> puller.pull(1, TestNode.PATIENCE).join())
+                    .hasMessageContaining("OVERLOADED");
+            budget.release(others);
+
+            List<Offer<Message>> offers = puller.pull(1_000, TestNode.PATIENCE).join();
+            assertThat(offers).hasSizeBetween(1, 2).allMatch(offer -> offer.attempt() == 1);
+            assertThat(budget.used()).isBetween(600_000L, 2_500_000L);
+            offers.forEach(Offer::close);
+        }
+        until(() -> budget.used() == 0);
+    }
+
+    @Test
+    void anUnknownOutcomeSaysSo() {
+        HadronException lost =
+                HadronException.of(
+                        Fault.of(
+                                ErrorCode.CONNECTION_LOST,
+                                HadronException.Outcome.UNKNOWN,
+                                "lost"));
+        HadronException unsent =
+                HadronException.of(lost.fault().withOutcome(HadronException.Outcome.DEFINITE));
+        assertThat(
+                        List.of(
+                                Results.failed("t", lost),
+                                Results.unanswered("t", lost),
+                                Results.failed("t", unsent),
+                                Results.unanswered("t", unsent)))
+                .extracting(result -> result.get("result").asText())
+                .containsExactly("UNKNOWN", "UNKNOWN", "STALE_DELIVERY", "UNAVAILABLE");
+    }
+}
