@@ -90,14 +90,16 @@ final class Pullers implements AutoCloseable {
                 return known;
             }
             if (known != null) {
-                known.close();
+                var _ = known.close();
             }
             fresh = new Shared<>(caller.retain(), source.idle());
             fresh.retain();
             open.put(key, fresh);
         }
-        fresh.caller.onEnd(_ -> fresh.close());
-        fresh.puller.completeAsync(() -> source.open().apply(key.client), Runnable::run);
+        fresh.caller.onEnd(_ -> {
+            var _ = fresh.close();
+        });
+        var _ = fresh.puller.completeAsync(() -> source.open().apply(key.client), Runnable::run);
         return fresh;
     }
 
@@ -111,7 +113,7 @@ final class Pullers implements AutoCloseable {
                                     || (each.users == 0
                                             && now - each.usedNanos > each.idle.toNanos());
                     if (over) {
-                        each.close();
+                        var _ = each.close();
                     }
                     return over;
                 });

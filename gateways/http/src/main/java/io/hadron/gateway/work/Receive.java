@@ -85,7 +85,7 @@ final class Receive<T> {
         try {
             Duration left = Duration.ofNanos(endNanos - System.nanoTime());
             var pull = puller.puller().pull(Math.min(max, tickets.room()), left);
-            gone.thenRun(() -> pull.complete(List.of()));
+            var _ = gone.thenRun(() -> pull.complete(List.of()));
             return Futures.join(pull);
         } catch (HadronException e) {
             request.caller().check();
@@ -179,7 +179,7 @@ final class Receive<T> {
                                     request.caller().id(), claim.resultNow(), taskKey, puller));
                     taken.add(items.get(i).put("ticket", issued.getLast()));
                 } else {
-                    claim.thenAccept(Claim::release);
+                    var _ = claim.thenAccept(Claim::release);
                 }
             }
             if (taken.isEmpty() && !claims.stream().allMatch(Future::isDone)) {

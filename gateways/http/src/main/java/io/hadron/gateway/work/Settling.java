@@ -106,7 +106,7 @@ final class Settling {
         pack(all).forEach(parcel -> forward(caller, parcel, time));
         for (Pending each : all) {
             if (ownerOf(each).equals(node)) {
-                tickets.settle(caller, each.settlement).thenAccept(each.result::complete);
+                var _ = tickets.settle(caller, each.settlement).thenAccept(each.result::complete);
             }
         }
         return results(all, time.plusMillis(500));
@@ -172,16 +172,17 @@ final class Settling {
                         .map(item -> item.settlement.json())
                         .collect(Collectors.joining(",", "[", "]"));
         try {
-            nodeClient
-                    .get()
-                    .topics()
-                    .requestAsync(topicOf(parcel.node), Event.record(caller, body), time)
-                    .thenAccept(parcel::answered)
-                    .whenComplete((_, failure) -> {
-                        if (failure != null) {
-                            parcel.failed(Futures.errorOf(failure));
-                        }
-                    });
+            var _ =
+                    nodeClient
+                            .get()
+                            .topics()
+                            .requestAsync(topicOf(parcel.node), Event.record(caller, body), time)
+                            .thenAccept(parcel::answered)
+                            .whenComplete((_, failure) -> {
+                                if (failure != null) {
+                                    parcel.failed(Futures.errorOf(failure));
+                                }
+                            });
         } catch (HadronException e) {
             parcel.failed(e);
         }

@@ -123,7 +123,9 @@ public final class WorkRoutes implements AutoCloseable {
         if (!started && !timer.isShutdown()) {
             started = true;
             forwarded.start();
-            timer.scheduleWithFixedDelay(this::sweep, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
+            var _ =
+                    timer.scheduleWithFixedDelay(
+                            this::sweep, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -91,7 +91,7 @@ record Shop(TestNode node, String namespace, Http http) {
     void publish(Event... events) {
         try (Publisher publisher = node.client().publisher(name("orders"))) {
             for (Event event : events) {
-                publisher.async().publish(event);
+                var _ = publisher.async().publish(event);
             }
             publisher.flush();
         }

@@ -67,7 +67,7 @@ class HttpKillTest {
             cluster.awaitWell();
             try (Publisher publisher = client.publisher("orders")) {
                 for (int i = 0; i < MESSAGES; i++) {
-                    publisher.async().publish(Event.record("k" + i, "m" + i));
+                    var _ = publisher.async().publish(Event.record("k" + i, "m" + i));
                 }
                 publisher.flush();
             }
