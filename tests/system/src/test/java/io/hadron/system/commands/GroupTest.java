@@ -185,7 +185,9 @@ class GroupTest {
                         "reason",
                         "key",
                         "value",
-                        "headers");
+                        "headers",
+                        "letter",
+                        "state");
         assertThat(letter.path("value").asText()).isEqualTo("bad");
         assertThat(letter.path("reason").asText()).isEqualTo("it is bad");
         assertThat(letter.path("origin").path("stream").asText()).isEqualTo(stream);
