@@ -13,7 +13,6 @@ import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
-import io.hadron.proto.wire.InstanceRow;
 import io.hadron.proto.wire.InstancesRequest;
 import io.hadron.proto.wire.InstancesResponse;
 import io.hadron.proto.wire.PipelineAt;
@@ -125,16 +124,16 @@ public final class PipelineCalls implements PipelineAdmin {
     public List<PipelineInfo> list(String namespace) {
         PipelineFindRequest request =
                 PipelineFindRequest.newBuilder().setNamespace(namespace).build();
-        return await(() ->
-                        lane.call(Method.PIPELINE_FIND, request, PipelineFindResponse.parser())
-                                .thenApply(found ->
-                                        found.getPipelinesList().stream()
-                                                .map(head -> noted(lane, head))
-                                                .toList()))
-                .stream()
+        return await(() -> findAll(request)).stream()
                 .sorted(Comparator.comparing(PipelineHead::getName))
                 .map(pipeline -> describe(pipeline, PATIENCE))
                 .toList();
+    }
+
+    private CompletableFuture<List<PipelineHead>> findAll(PipelineFindRequest request) {
+        return lane.call(Method.PIPELINE_FIND, request, PipelineFindResponse.parser())
+                .thenApply(PipelineFindResponse::getPipelinesList)
+                .thenApply(all -> all.stream().map(head -> noted(lane, head)).toList());
     }
 
     @Override
@@ -191,9 +190,7 @@ public final class PipelineCalls implements PipelineAdmin {
                                 pipeline,
                                 partition,
                                 request.setLimit(filter.limit() - found.size()).build());
-                for (InstanceRow row : page.getInstancesList()) {
-                    found.add(PipelinesFromWire.instance(partition, row, page.getNowMs()));
-                }
+                found.addAll(PipelinesFromWire.instances(partition, page));
                 more = page.hasNext();
                 request.setFrom(page.getNext());
             }
@@ -208,13 +205,7 @@ public final class PipelineCalls implements PipelineAdmin {
             InstancesRequest.Builder request = search(filter).setDownFrom(Long.MAX_VALUE);
             for (boolean more = true; more; ) {
                 InstancesResponse page = instances(pipeline, partition, request.build());
-                for (InstanceRow row : page.getInstancesList()) {
-                    more =
-                            more
-                                    && visitor.test(
-                                            PipelinesFromWire.instance(
-                                                    partition, row, page.getNowMs()));
-                }
+                more = PipelinesFromWire.instances(partition, page).stream().allMatch(visitor);
                 more &= page.hasNext();
                 request.setDownFrom(page.getNext()).setFrom(page.getNext());
             }

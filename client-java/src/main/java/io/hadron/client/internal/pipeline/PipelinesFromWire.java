@@ -5,6 +5,7 @@ import io.hadron.client.admin.PipelineInfo;
 import io.hadron.proto.wire.InstanceNote;
 import io.hadron.proto.wire.InstanceRow;
 import io.hadron.proto.wire.InstanceStage;
+import io.hadron.proto.wire.InstancesResponse;
 import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.PipelineHead;
 import io.hadron.proto.wire.StageFigures;
@@ -91,6 +92,12 @@ final class PipelinesFromWire {
 
     private static <T> long sum(List<T> parts, ToLongFunction<T> figure) {
         return parts.stream().mapToLong(figure).sum();
+    }
+
+    static List<InstanceInfo> instances(int partition, InstancesResponse page) {
+        return page.getInstancesList().stream()
+                .map(row -> instance(partition, row, page.getNowMs()))
+                .toList();
     }
 
     static InstanceInfo instance(int partition, InstanceRow row, long nowMs) {
