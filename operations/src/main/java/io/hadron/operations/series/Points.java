@@ -64,7 +64,7 @@ final class Points {
         lastSampleMs.put(node, timeMs);
         long intervalMs = Math.max(1, sample.path("intervalMs").asLong());
         boolean stalled = !first && intervalMs > LONGEST_INTERVAL_MS;
-        long beginMs = timeMs - (stalled || first ? 1 : intervalMs);
+        long beginMs = stalled || first ? endOfStep(timeMs) - stepMs : timeMs - intervalMs;
         JsonNode listed = subject.rowIn(sample);
         JsonNode row = listed == null ? subject.withoutRowIn(sample) : listed;
         for (long end = endOfStep(beginMs + 1); end <= endOfStep(timeMs); end += stepMs) {

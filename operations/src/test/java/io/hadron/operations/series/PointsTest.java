@@ -46,6 +46,13 @@ class PointsTest {
     }
 
     @Test
+    void theFirstTrafficKeepsItsWeightInItsStep() throws Exception {
+        sample(1, 5, 5, "'totals':{'recordsIn':20}");
+        sample(1, 10, 5, "'totals':{'recordsIn':0}");
+        assertThat(line("recordsIn", 10)).isEqualTo("[2.0]");
+    }
+
+    @Test
     void aStallAndAStoppedNodeAreGaps() throws Exception {
         points = of("Node/1");
         sample(1, 10, 10, "'totals':{'recordsIn':10,'lag':1}");
