@@ -7,13 +7,40 @@ import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.operations.Json;
 import io.hadron.operations.RenderedYaml;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Schema objects as JSON with stable field names. */
 public final class ObjectJson {
+    private static final int MOST_SPECS = 256;
+
     private ObjectJson() {}
 
     public static ObjectNode of(ObjectInfo info) {
-        ObjectNode document = RenderedYaml.read(info.yaml());
+        return of(info, RenderedYaml.read(info.yaml()));
+    }
+
+    /**
+     * Converts many objects. Parsing takes most of the time, so those without labels share equal
+     * specs.
+     */
+    public static Stream<ObjectNode> all(List<ObjectInfo> objects) {
+        Map<String, ObjectNode> specs = new HashMap<>();
+        return objects.stream()
+                .map(info -> {
+                    int spec = info.yaml().indexOf("\nspec:");
+                    return spec < 0 || info.yaml().contains("labels:") || specs.size() == MOST_SPECS
+                            ? of(info)
+                            : of(
+                                    info,
+                                    specs.computeIfAbsent(
+                                            info.yaml().substring(spec), RenderedYaml::read));
+                });
+    }
+
+    private static ObjectNode of(ObjectInfo info, ObjectNode document) {
         ObjectNode node =
                 Json.object()
                         .put("kind", info.ref().kind())

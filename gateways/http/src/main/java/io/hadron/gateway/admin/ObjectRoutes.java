@@ -96,8 +96,7 @@ final class ObjectRoutes {
 
     private static Report<?> rows(List<ObjectInfo> objects) {
         // As text, a row takes a fraction of the memory of its tree.
-        return Report.of(
-                objects.stream().map(ObjectJson::of).map(Json::compact).map(Json::raw).toList());
+        return Report.of(ObjectJson.all(objects).map(Json::compact).map(Json::raw).toList());
     }
 
     private static Answer describe(Request request, String namespace) {
