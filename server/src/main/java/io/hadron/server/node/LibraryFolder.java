@@ -28,6 +28,7 @@ final class LibraryFolder {
                     "ZstdTempFolder",
                     "org.xerial.snappy.tempdir",
                     "io.netty.native.workdir",
+                    "io.hadron.shaded.io.netty.native.workdir",
                     "org.apache.ratis.thirdparty.io.netty.native.workdir");
 
     private LibraryFolder() {}
