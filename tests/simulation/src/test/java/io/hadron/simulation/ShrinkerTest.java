@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("campaign")
 class ShrinkerTest {
 
     /** Nobody notices that the log is not read again unless a process or a term ends. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes that start again at other addresses, as pods or restored machines do. */
 @Timeout(600)
 @Tag("slow")
+@Tag("campaign")
 class AddressTest {
     @TempDir Path folder;
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two nodes of three are lost for ever, and with them the majority of everything. */
 @Timeout(240)
 @Tag("slow")
+@Tag("campaign")
 class LastNodeTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 300;

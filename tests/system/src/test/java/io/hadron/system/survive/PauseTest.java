@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Processes stand still for long: Ctrl-Z, a paused container, a snapshot of the machine. */
 @Timeout(400)
 @Tag("slow")
+@Tag("campaign")
 class PauseTest {
     /** Longer than {@code shards.hangTimeout}, and than any patience inside of a node. */
     private static final long PAUSE_SECONDS = 35;
