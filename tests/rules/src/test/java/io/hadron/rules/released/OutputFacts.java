@@ -33,8 +33,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * JSON fields and exit codes of commands, and the metrics, from a node and commands that run in
- * this process.
+ * JSON fields and exit codes of commands, the routes and the metrics, from a node and commands that
+ * run in this process.
  */
 final class OutputFacts implements AutoCloseable {
     private static final String ADDRESS = "127.0.0.1";
@@ -84,6 +84,7 @@ final class OutputFacts implements AutoCloseable {
         try (OutputFacts outputs = new OutputFacts(data.resolve("node"))) {
             outputs.addCommands(data);
             outputs.addMetrics();
+            outputs.addRoutes();
             return outputs.facts;
         }
     }
@@ -199,16 +200,22 @@ final class OutputFacts implements AutoCloseable {
         }
     }
 
-    private void addMetrics() throws IOException, InterruptedException {
-        URI page = URI.create("http://" + ADDRESS + ":" + node.adminPort() + "/metrics");
-        String text;
+    private String page(String path) throws IOException, InterruptedException {
+        URI page = URI.create("http://" + ADDRESS + ":" + node.adminPort() + path);
         try (HttpClient client = HttpClient.newHttpClient()) {
-            text =
-                    client.send(
-                                    HttpRequest.newBuilder(page).build(),
-                                    HttpResponse.BodyHandlers.ofString())
-                            .body();
+            return client.send(
+                            HttpRequest.newBuilder(page).build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .body();
         }
+    }
+
+    private void addRoutes() throws IOException, InterruptedException {
+        facts.addAll(RouteFacts.of(json.readTree(page("/api/v1/openapi.json"))));
+    }
+
+    private void addMetrics() throws IOException, InterruptedException {
+        String text = page("/metrics");
         Matcher type = TYPE.matcher(text);
         while (type.find()) {
             if (isAlwaysThere(type.group(1))) {
