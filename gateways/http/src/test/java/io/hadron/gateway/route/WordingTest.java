@@ -1,0 +1,53 @@
+package io.hadron.gateway.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.gateway.admin.AdminRoutes;
+import io.hadron.proto.AccessTokens;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WordingTest {
+    private static final List<Route> ROUTES = AdminRoutes.routes();
+    private final Wording wording = new Wording(ROUTES);
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    apply | to accept that: --allow-data-loss Stream/a/b | to accept that: allowDataLoss=Stream/a/b
+                    delete | add --allow-data-loss KIND/NAMESPACE/NAME. | add allowDataLoss=true.
+                    node remove | If it is lost: --accept-loss --yes. | If it is lost: acceptLoss=true.
+                    group delayed | --limit shows them. | limit shows them.
+                    get | first: hadron node drain 2, then | first: POST /api/v1/nodes/2/drain, then
+                    get | hadron pipeline show a/b 0/4 | GET /api/v1/pipelines/a/b/instances/0/4
+                    get | hadron pipeline instances a/b --parked | GET /api/v1/pipelines/a/b/instances?parked=true
+                    get | hadron token revoke ci --yes | DELETE /api/v1/tokens/ci
+                    get | hadron cluster status names them | GET /api/v1/cluster names them
+                    get | hadron plan also compares | POST /api/v1/plan also compares
+                    get | hadron describe Stream/a/b | GET /api/v1/objects/Stream/a/b
+                    get | List all: hadron get Group | List all: GET /api/v1/objects?kind=Group
+                    get | hadron server admin-token --kind X | hadron server admin-token --kind X
+                    get | the stream a--kind costs $1 | the stream a--kind costs $1
+                    """)
+    void adviceNamesParametersAndRoutes(String command, String advice, String expected) {
+        Route route =
+                ROUTES.stream()
+                        .filter(row -> row.commands().contains(command))
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThat(wording.advice(advice, route)).isEqualTo(expected);
+    }
+
+    @Test
+    void aSecretIsHidden() {
+        String secret = AccessTokens.draw();
+
+        assertThat(wording.message("no route /" + secret, null) + wording.advice(secret, null))
+                .doesNotContain(secret);
+    }
+}
