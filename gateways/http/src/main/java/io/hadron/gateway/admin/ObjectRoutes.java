@@ -76,6 +76,7 @@ final class ObjectRoutes {
                 Route.post("/delete", "Delete objects, all or none.")
                         .command("delete")
                         .params(OBJECT, ALLOW_DATA_LOSS, TAKE_OVER, IGNORE_NOT_FOUND)
+                        .listing()
                         .handle(ObjectRoutes::delete));
     }
 

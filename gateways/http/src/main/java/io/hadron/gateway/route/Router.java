@@ -112,7 +112,7 @@ public final class Router {
                 route.bodies().isEmpty()
                         ? turns.wasSmall(key)
                         : request.body().length <= Turns.SMALL_BYTES;
-        try (Turns.Turn _ = turns.take(small)) {
+        try (Turns.Turn _ = turns.take(route.path(), small)) {
             requireOpen(request);
             Answer answer = rendering.render(route.handler().answer(request));
             turns.answered(key, request.charges().answered());

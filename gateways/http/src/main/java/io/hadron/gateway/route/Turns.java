@@ -2,6 +2,8 @@ package io.hadron.gateway.route;
 
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * the same caller was small.
  */
 final class Turns {
-    static final int LARGE = 2;
     static final int SMALL_BYTES = 32 << 10;
+    private static final int LARGE = 4;
     private static final int SMALL = 32;
     private static final int REMEMBERED = 1_024;
     private static final int LONGEST_KEY = 256;
@@ -21,6 +23,7 @@ final class Turns {
     private final Duration patience;
     private final Semaphore large = new Semaphore(LARGE, true);
     private final Semaphore small = new Semaphore(SMALL, true);
+    private final Map<String, Semaphore> routes = new ConcurrentHashMap<>();
     private final LinkedHashSet<String> knownSmall = new LinkedHashSet<>();
 
     interface Turn extends AutoCloseable {
@@ -32,8 +35,28 @@ final class Turns {
         this.patience = patience;
     }
 
-    Turn take(boolean isSmall) throws InterruptedException {
-        Semaphore lane = isSmall ? small : large;
+    /**
+     * A route has one large turn, so listings that wait for a lost partition do not stop other
+     * routes.
+     */
+    Turn take(String route, boolean isSmall) throws InterruptedException {
+        if (isSmall) {
+            return take(small);
+        }
+        Turn ofRoute = take(routes.computeIfAbsent(route, _ -> new Semaphore(1, true)));
+        try {
+            Turn ofNode = take(large);
+            return () -> {
+                ofNode.close();
+                ofRoute.close();
+            };
+        } catch (ApiFailure | InterruptedException e) {
+            ofRoute.close();
+            throw e;
+        }
+    }
+
+    private Turn take(Semaphore lane) throws InterruptedException {
         if (!lane.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
             throw ApiFailure.overloaded(
                     "the node is busy with other listings",

@@ -206,11 +206,15 @@ class RouterTest {
         turns.answered("grown", 100);
         turns.answered("grown", 1 << 20);
 
-        try (var _ = turns.take(turns.wasSmall("new"));
-                var _ = turns.take(turns.wasSmall("grown"))) {
-            assertThatThrownBy(() -> turns.take(false)).isInstanceOf(ApiFailure.class);
-            turns.take(turns.wasSmall("few")).close();
+        try (var _ = turns.take("/a", turns.wasSmall("new"))) {
+            assertThatThrownBy(() -> turns.take("/a", turns.wasSmall("grown")))
+                    .isInstanceOf(ApiFailure.class);
+            turns.take("/a", turns.wasSmall("few")).close();
+            for (String route : List.of("/b", "/c", "/d")) {
+                var _ = turns.take(route, false);
+            }
+            assertThatThrownBy(() -> turns.take("/e", false)).isInstanceOf(ApiFailure.class);
         }
-        turns.take(false).close();
+        turns.take("/e", false).close();
     }
 }
