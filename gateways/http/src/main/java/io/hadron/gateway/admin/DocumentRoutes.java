@@ -26,6 +26,9 @@ final class DocumentRoutes {
     /** The node's limit for one change set. */
     private static final int MAX_BYTES = 4 << 20;
 
+    /** The parser keeps an object for each line. */
+    private static final int LINE_BYTES = 56;
+
     private static final Param<String> NAMESPACE =
             Param.text("namespace", "Namespace of documents that name none.").orElse("default");
     private static final Param<String> BRANCH =
@@ -120,13 +123,15 @@ final class DocumentRoutes {
         if (text.isBlank() || request.mediaType().startsWith("multipart/")) {
             throw OperationFailure.usage("the body is empty, or a form", advice);
         }
+        long lines = text.lines().count();
         // With -d, curl joins the lines. A leading comment would then hide all documents.
-        if (text.lines().limit(2).count() == 1
+        if (lines == 1
                 && !text.stripLeading().startsWith("{")
                 && text.contains("metadata:")
                 && request.mediaType().equals("application/x-www-form-urlencoded")) {
             throw OperationFailure.usage("the documents have lost their line ends", advice);
         }
+        request.charge(lines * LINE_BYTES);
         return List.of(new SourceFile("body", text));
     }
 }
