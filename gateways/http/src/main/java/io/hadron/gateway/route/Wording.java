@@ -21,13 +21,14 @@ final class Wording {
      * A value differs from the next word of a sentence by a digit, a capital, a slash or an equals
      * sign.
      */
-    private static final String VALUE = "(?!--)[\\w./=#-]{0,200}[0-9A-Z/=](?:[\\w./=#:-]*\\w)?";
+    private static final String VALUE =
+            "(?:first|latest|(?!--)[\\w./=#-]{0,200}[0-9A-Z/=](?:[\\w./=#:-]*\\w)?)";
 
     private static final Pattern FLAG =
             Pattern.compile("(?<![^ (])--([a-z][a-z-]*)(?: (" + VALUE + "))?");
     private static final Pattern ADVICE =
             Pattern.compile(
-                    "(?<![^ (])hadron (?<noun>[a-z]+)(?<verb> [a-z][a-z-]*)?(?<names>(?: "
+                    "(?<![^ (])hadron (?<noun>[a-z]+)(?<verb> [a-z][a-z-]*+(?![\\w/]))?(?<names>(?: "
                             + VALUE
                             + "){1,3}| \\w[\\w.-]*(?= --|$))?"
                             + "(?<flags>(?: --[a-z-]+(?: "
@@ -67,6 +68,7 @@ final class Wording {
                             "GET /api/v1/objects/$1?o=yaml, edit the document, then POST it to /api/v1/apply"),
                     phrase("hadron get ([A-Z]\\w+|roles)$", "GET /api/v1/objects?kind=$1"),
                     phrase("hadron cluster secure --undo", "POST /api/v1/cluster/secure?undo=true"),
+                    phrase("hadron doctor", "GET /api/v1/findings"),
                     phrase("hadron login( --user NAME)?", "POST /api/v1/session"));
 
     private final List<Route> routes;

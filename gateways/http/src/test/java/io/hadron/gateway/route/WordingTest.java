@@ -3,6 +3,7 @@ package io.hadron.gateway.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.gateway.admin.AdminRoutes;
+import io.hadron.gateway.insight.Polls;
 import io.hadron.proto.AccessTokens;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WordingTest {
-    private static final List<Route> ROUTES = AdminRoutes.routes();
+    private static final List<Route> ROUTES = AdminRoutes.routes(new Polls(() -> 0));
     private final Wording wording = new Wording(ROUTES);
 
     @ParameterizedTest
@@ -27,6 +28,8 @@ class WordingTest {
                     get | hadron pipeline instances a/b --parked | GET /api/v1/pipelines/a/b/instances?parked=true
                     get | hadron token revoke ci --yes | DELETE /api/v1/tokens/ci
                     get | hadron cluster status names them | GET /api/v1/cluster names them
+                    get | hadron group seek a/b --to first | POST /api/v1/groups/a/b/seek?to=first
+                    get | hadron explain a/b | GET /api/v1/groups/a/b/explain
                     get | hadron plan also compares | POST /api/v1/plan also compares
                     get | hadron describe Stream/a/b | GET /api/v1/objects/Stream/a/b
                     get | List all: hadron get Group | List all: GET /api/v1/objects?kind=Group
