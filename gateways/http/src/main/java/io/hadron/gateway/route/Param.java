@@ -3,7 +3,9 @@ package io.hadron.gateway.route;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Names;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.operations.Json;
+import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +31,7 @@ public record Param<T>(
 
     /** Limits a list. Empty = all namespaces. */
     public static final Param<String> NAMESPACE =
-            text("namespace", "Only this namespace.").orElse("");
+            of("namespace", "Only this namespace.", Param::namespace).orElse("");
 
     static final Param<Duration> TIMEOUT =
             duration(
@@ -123,6 +125,13 @@ public record Param<T>(
                     name + ": " + e.getMessage(),
                     "Correct the parameter " + name + ": " + description);
         }
+    }
+
+    private static String namespace(String text) {
+        if (!text.isEmpty() && !text.equals(NamespaceName.SYSTEM.value())) {
+            ObjectNames.check("namespace", text, Names.namespaceProblem(text));
+        }
+        return text;
     }
 
     private static ObjectNode type(String type) {

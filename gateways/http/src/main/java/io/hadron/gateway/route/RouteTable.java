@@ -42,22 +42,26 @@ final class RouteTable {
     Route find(String method, Target target) {
         String wanted = method.equals("HEAD") ? "GET" : method;
         Set<String> allowed = new TreeSet<>();
+        List<String> uses = new ArrayList<>();
         for (Row row : rows) {
             if (row.matches(target.segments())) {
                 if (row.route.method().equals(wanted)) {
                     return row.route;
                 }
                 allowed.add(row.route.method());
+                uses.add(row.route.method() + ": " + row.route.summary());
             }
         }
-        if (allowed.isEmpty()) {
+        // Without its namespace, /streams/orders/records looks like the stream orders/records.
+        String hint = hint(wanted, target.segments());
+        if (allowed.isEmpty() || !hint.isEmpty()) {
             throw new ApiFailure(
                     404,
                     "NO_SUCH_ROUTE",
                     "there is no route " + Names.quoted(target.path()),
-                    hint(target.segments()) + "GET /api/v1/openapi.json lists all routes.");
+                    hint + "GET /api/v1/openapi.json lists all routes.");
         }
-        String advice = "Use " + String.join(" or ", allowed) + ".";
+        String advice = "It takes " + String.join(" ", uses);
         if (allowed.contains("GET")) {
             allowed.add("HEAD");
         }
@@ -70,15 +74,17 @@ final class RouteTable {
     }
 
     /** Commands accept a name without its namespace, so that is the usual mistake. */
-    private String hint(List<String> given) {
+    private String hint(String method, List<String> given) {
         if (given.isEmpty()) {
             return "";
         }
         List<String> longer = new ArrayList<>(given);
         longer.add(1, "default");
         if (rows.stream()
-                .anyMatch(
-                        row -> row.matches(longer) && row.segments.get(1).equals("{namespace}"))) {
+                .anyMatch(row ->
+                        row.route.method().equals(method)
+                                && row.matches(longer)
+                                && row.segments.get(1).equals("{namespace}"))) {
             return "A name needs its namespace: "
                     + Route.PREFIX
                     + "/"

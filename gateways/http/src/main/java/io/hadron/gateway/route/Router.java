@@ -99,7 +99,9 @@ public final class Router {
         } catch (Exception e) {
             requireOpen(request);
             Exception failure =
-                    e instanceof HadronException.NotFound missing ? explain(request, missing) : e;
+                    e instanceof HadronException.NotFound missing && !request.subjects().isEmpty()
+                            ? explain(request, missing)
+                            : e;
             return rendering.render(Answer.failure(failure, Json.object()));
         }
     }
