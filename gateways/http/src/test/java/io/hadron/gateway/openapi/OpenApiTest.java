@@ -1,0 +1,54 @@
+package io.hadron.gateway.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.gateway.Http;
+import io.hadron.gateway.Reply;
+import io.hadron.gateway.TestNode;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.parser.OpenAPIV3Parser;
+import io.swagger.v3.parser.core.models.SwaggerParseResult;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(300)
+class OpenApiTest {
+    private final Http stranger = TestNode.secured().http("");
+    private final Reply document = stranger.get("/openapi.json");
+
+    @Test
+    void aPublicValidatorAcceptsTheDocument() {
+        SwaggerParseResult result = new OpenAPIV3Parser().readContents(document.text(), null, null);
+
+        assertThat(result.getMessages()).isEmpty();
+        assertThat(result.getOpenAPI().getPaths().values())
+                .flatExtracting(path -> path.readOperations())
+                .extracting(Operation::getOperationId)
+                .doesNotHaveDuplicates()
+                .contains("getGroupsByNamespaceAndName");
+        assertThat(
+                        new OpenAPIV3Parser()
+                                .readContents(
+                                        document.text().replace("{id}", "{other}"), null, null)
+                                .getMessages())
+                .isNotEmpty();
+    }
+
+    @Test
+    void everyRouteRefusesStrangersAndOtherSites() {
+        Http foreign = stranger.with("Sec-Fetch-Site", "cross-site");
+        for (var path : document.ok().path("paths").properties()) {
+            String address = path.getKey().replaceAll("[{}]", "");
+            for (var operation : path.getValue().properties()) {
+                String method = operation.getKey().toUpperCase(Locale.ROOT);
+                if (!address.startsWith("/session") && !address.equals("/openapi.json")) {
+                    stranger.send(method, address, new byte[0]).error(401);
+                }
+                if (!address.equals("/session/callback")) {
+                    foreign.send(method, address, new byte[0]).error(403);
+                }
+            }
+        }
+    }
+}
