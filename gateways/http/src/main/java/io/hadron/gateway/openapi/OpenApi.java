@@ -31,7 +31,7 @@ public final class OpenApi {
     private OpenApi() {}
 
     /** Returns the route of the document. The table may grow until the first request. */
-    public static Route route(List<Route> table) {
+    public static Route route(List<Route> table, String publicUrl) {
         return Route.get("/openapi.json", "Get this document.")
                 .anonymous()
                 .handle(
@@ -42,7 +42,7 @@ public final class OpenApi {
                             public synchronized Answer answer(Request request) {
                                 if (bytes == null) {
                                     bytes =
-                                            Json.compact(new OpenApi().document(table))
+                                            Json.compact(new OpenApi().document(table, publicUrl))
                                                     .getBytes(StandardCharsets.UTF_8);
                                 }
                                 return Answer.shared(JSON, bytes);
@@ -50,8 +50,13 @@ public final class OpenApi {
                         });
     }
 
-    private ObjectNode document(List<Route> table) {
+    private ObjectNode document(List<Route> table, String publicUrl) {
         ObjectNode document = (ObjectNode) resource("frame.json");
+        if (!publicUrl.isEmpty()) {
+            document.withArrayProperty("servers")
+                    .insertObject(0)
+                    .put("url", publicUrl + Route.PREFIX);
+        }
         document.withObject("/components/schemas").set("Error", schema("error"));
         for (Route route : table) {
             document.withObjectProperty("paths")
@@ -83,7 +88,7 @@ public final class OpenApi {
             operation.set("requestBody", body(route));
         }
         ObjectNode responses = operation.putObject("responses");
-        responses.set("200", answer(route));
+        responses.set(redirects(route) ? "302" : "200", answer(route));
         responses.putObject("default").put("$ref", COMPONENTS + "responses/Failure");
         return operation;
     }
@@ -151,12 +156,19 @@ public final class OpenApi {
                         headers.putObject(name)
                                 .put("description", description)
                                 .set("schema", text()));
+        if (redirects(route)) {
+            return answer;
+        }
         ObjectNode content = answer.putObject("content");
         if (schemas.has(route.toString()) || route.otherAnswers().isEmpty()) {
             content.putObject(JSON).set("schema", schema(route.toString()));
         }
         route.otherAnswers().forEach(type -> content.putObject(type).set("schema", text()));
         return answer;
+    }
+
+    private static boolean redirects(Route route) {
+        return route.answerHeaders().containsKey("Location");
     }
 
     private ObjectNode schema(String name) {

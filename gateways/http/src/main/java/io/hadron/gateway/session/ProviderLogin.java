@@ -93,6 +93,7 @@ final class ProviderLogin {
     Route start() {
         return Route.get("/session/oidc/{name}", "Send a browser to an Issuer's login page.")
                 .params(NEXT)
+                .answerHeader("Location", "The login page, or the console after a failure.")
                 .anonymous()
                 .handle(this::leave);
     }
@@ -103,6 +104,7 @@ final class ProviderLogin {
                 .anyParams()
                 .anonymous()
                 .crossSite()
+                .answerHeader("Location", "The console.")
                 .handle(this::arrive);
     }
 
