@@ -1,0 +1,231 @@
+package io.hadron.system.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.CliRun;
+import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
+import io.hadron.client.Transaction;
+import io.hadron.operations.Json;
+import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.node.HadronNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Plays steps on a node, by HTTP and by command, and keeps the differences and the shapes of the
+ * answers.
+ */
+final class Tour implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String SHOP = "shop";
+    private static final String TWIN = "twin";
+
+    /** Times, secrets and running numbers differ between two calls. */
+    private static final Pattern FLEETING =
+            Pattern.compile(
+                    "(?<=(Ms|\"id|\"version|\"timestamp)\":)-?\\d+|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|hadron_[\\w-]+|\\b\\d+-[0-9a-f]{10}\\b");
+
+    final ObjectNode schemas = Json.object();
+    final List<String> differences = new ArrayList<>();
+    final Set<String> visited = new TreeSet<>();
+    final JsonNode document;
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HadronNode node;
+    private final String token;
+    private final HadronClient client;
+    private final Map<String, String> tickets = new HashMap<>();
+    private final Map<String, Transaction> transactions = new HashMap<>();
+
+    Tour(Path data) throws Exception {
+        Map<String, String> settings =
+                new HashMap<>(
+                        Map.of(
+                                "HADRON_NODE_DATA",
+                                data.toString(),
+                                "HADRON_SECURITY_MODE",
+                                "required"));
+        List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")
+                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
+        node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
+        token = Files.readString(data.resolve("admin-token")).strip();
+        client = HadronClient.builder(url()).token(token).connectTimeout(PATIENCE).connect();
+        document = send(new Step(List.of("GET /openapi.json")));
+        var _ = client.topics().respond("echo", _ -> Event.record("k", "49"));
+    }
+
+    private String url() {
+        return "hadron://127.0.0.1:" + node.port();
+    }
+
+    void play(Step step) throws Exception {
+        Step own = in(SHOP, step);
+        Step twin = in(TWIN, step);
+        String awaited = step.marked('?');
+        if (!awaited.isEmpty()) {
+            await(step.toString())
+                    .pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(List.of(send(own), send(twin)))
+                                    .allMatch(answer -> answer.toString().contains(awaited)));
+        }
+        JsonNode answer = step.marked('&').isEmpty() ? send(own) : sendWhileAsked(own);
+        if (!step.isReading()) {
+            tickets.put(SHOP, answer.at("/0/ticket").asText());
+        }
+        keepShapes(own, answer);
+        if (!step.marked('$').isEmpty()) {
+            compare(step.isReading() ? own : twin, answer);
+        } else if (!step.isReading() && !own.equals(twin)) {
+            tickets.put(TWIN, send(twin).at("/0/ticket").asText());
+        }
+    }
+
+    private Step in(String namespace, Step step) {
+        Step moved = step.with(SHOP, namespace).with("TICKET", tickets.getOrDefault(namespace, ""));
+        return step.target().contains("TX")
+                ? moved.with("TX", transactions.computeIfAbsent(namespace, this::begin).id())
+                : moved;
+    }
+
+    private Transaction begin(String namespace) {
+        Transaction transaction = client.begin(Duration.ofMinutes(10));
+        var _ = transaction.publish(namespace + "/payments", Event.record("k", "open"));
+        return transaction;
+    }
+
+    private void compare(Step step, JsonNode answer) throws Exception {
+        String difference = difference(step, answer);
+        // The node's own work can come between two readings.
+        for (int again = 0; again < 5 && step.isReading() && !difference.isEmpty(); again++) {
+            difference = difference(step, send(step));
+        }
+        if (!difference.isEmpty()) {
+            differences.add(step + difference);
+        }
+    }
+
+    private String difference(Step step, JsonNode answer) {
+        String input = step.marked('|').isEmpty() ? step.marked('<') : step.marked('|');
+        CliRun run =
+                CliRun.at(url())
+                        .variable("HADRON_TOKEN", token)
+                        .input(input)
+                        .run((step.marked('$') + " -o json").split(" ", -1));
+        String both =
+                "\nroute:   "
+                        + answer
+                        + "\ncommand: "
+                        + run.out().replaceAll("\\s+", " ")
+                        + run.err();
+        if (answer.has("error")) {
+            return run.code() != 0 && run.err().contains(answer.at("/error/code").asText())
+                    ? ""
+                    : both;
+        }
+        if (run.code() != 0) {
+            return both;
+        }
+        JsonNode common = answer.deepCopy();
+        List<String> added = List.of(step.marked('+').split(" ", -1));
+        (common.isArray() ? common.valueStream() : Stream.of(common))
+                .forEach(row -> ((ObjectNode) row).remove(added));
+        return steady(common).equals(steady(run.json().at(step.marked('@')))) ? "" : both;
+    }
+
+    private static String steady(JsonNode json) {
+        return FLEETING.matcher(Json.compact(json).replace(TWIN, SHOP)).replaceAll("~");
+    }
+
+    private JsonNode sendWhileAsked(Step step) throws Exception {
+        var answer = http.sendAsync(request(step), HttpResponse.BodyHandlers.ofString());
+        await().atMost(PATIENCE)
+                .until(() -> {
+                    var _ =
+                            client.topics()
+                                    .requestAsync(
+                                            step.marked('&'), Event.record("k", "7"), PATIENCE);
+                    return answer.isDone();
+                });
+        return checked(step, answer.get());
+    }
+
+    private JsonNode send(Step step) throws Exception {
+        return checked(step, http.send(request(step), HttpResponse.BodyHandlers.ofString()));
+    }
+
+    private HttpRequest request(Step step) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(
+                        URI.create(
+                                "http://127.0.0.1:"
+                                        + node.adminPort()
+                                        + "/api/v1"
+                                        + step.target()));
+        if (step.marked('-').isEmpty()) {
+            request.header("Authorization", "Bearer " + token);
+        }
+        return request.method(step.method(), HttpRequest.BodyPublishers.ofString(step.marked('<')))
+                .build();
+    }
+
+    private JsonNode checked(Step step, HttpResponse<String> answer) throws IOException {
+        int expected = step.marked('!').isEmpty() ? 200 : Integer.parseInt(step.marked('!'));
+        if (answer.statusCode() != expected) {
+            differences.add(step + ": " + answer.statusCode() + " " + answer.body());
+        }
+        return Json.parse(answer.body());
+    }
+
+    private void keepShapes(Step step, JsonNode answer) throws IOException {
+        String method = step.method().toLowerCase(Locale.ROOT);
+        var path =
+                document.path("paths")
+                        .propertyStream()
+                        .filter(row -> row.getValue().has(method))
+                        .filter(row ->
+                                step.target()
+                                        .matches(
+                                                row.getKey().replaceAll("\\{\\w+}", "[^/?]+")
+                                                        + "(\\?.*)?"))
+                        .findFirst()
+                        .orElseThrow();
+        String route = step.method() + " " + path.getKey();
+        visited.add(route);
+        Shapes.add(schemas.withObjectProperty(answer.has("error") ? "error" : route), answer);
+        if (path.getValue().path(method).at("/requestBody/content").has("application/json")) {
+            Shapes.add(schemas.withObjectProperty(route + " body"), Json.parse(step.marked('<')));
+        }
+    }
+
+    @Override
+    public void close() {
+        try (node;
+                client;
+                http) {
+            transactions.values().forEach(Transaction::close);
+        }
+    }
+}
