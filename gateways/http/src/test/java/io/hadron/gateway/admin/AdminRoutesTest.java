@@ -6,7 +6,7 @@ import io.hadron.client.StageOutcome;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.Reply;
 import io.hadron.gateway.TestNode;
-import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,7 +29,7 @@ class AdminRoutesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void documentsWorkAsWindowsSavesThem(String charset) throws IOException {
+    void documentsWorkAsWindowsSavesThem(Charset charset) {
         byte[] file = ("\ufeff" + ORDERS.replace("\n", "\r\n")).getBytes(charset);
 
         assertThat(http.post("/apply" + here, file).ok().at("/summary/create").asInt())
