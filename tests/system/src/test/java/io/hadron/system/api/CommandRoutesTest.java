@@ -137,6 +137,8 @@ class CommandRoutesTest {
 
     @Test
     void theSchemasAreThoseOfRealAnswers() throws IOException {
+        JsonNode records = tour.schemas.path("GET /streams/{namespace}/{name}/records");
+        Shapes.shareContents(tour.schemas, records.at("/items/properties"));
         if (Boolean.getBoolean("hadron.rewrite")) {
             Shapes.dropBareNulls(tour.schemas);
             Files.writeString(SCHEMAS, Shapes.text(tour.schemas, "") + "\n");

@@ -58,6 +58,21 @@ final class Shapes {
         });
     }
 
+    /**
+     * All messages have the contents of a record, but only one route is shown binary and null ones.
+     */
+    static void shareContents(JsonNode schema, JsonNode recordFields) {
+        if (schema.get("properties") instanceof ObjectNode fields
+                && fields.has("value")
+                && fields.has("headers")) {
+            for (String name :
+                    List.of("key", "keyEncoding", "value", "valueEncoding", "headerOrder")) {
+                fields.set(name, recordFields.required(name));
+            }
+        }
+        schema.forEach(inner -> shareContents(inner, recordFields));
+    }
+
     /** OpenAPI allows {@code nullable} only beside a type. */
     static void dropBareNulls(JsonNode schema) {
         if (schema instanceof ObjectNode object && !object.has("type")) {

@@ -184,6 +184,7 @@ final class Tour implements AutoCloseable {
                                         + node.adminPort()
                                         + "/api/v1"
                                         + step.target()));
+        step.marked(':').lines().forEach(type -> request.header("Content-Type", type));
         if (step.marked('-').isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
