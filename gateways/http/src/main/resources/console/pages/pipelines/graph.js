@@ -30,6 +30,18 @@ function verticesOf(pipeline, spec) {
   return [{ name: INPUT, after: [] }, ...declared, ...removed.map(({ name }) => ({ name, after: [] }))];
 }
 
+/** @param {{current: HTMLElement | null}} element */
+function useWidth(element) {
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const measure = () => setWidth(element.current?.clientWidth ?? 0);
+    measure();
+    addEventListener('resize', measure);
+    return () => removeEventListener('resize', measure);
+  }, [element]);
+  return width;
+}
+
 /**
  * Scrolls to the selected stage, and at first to a stage in trouble. New figures never scroll.
  * @param {{current: HTMLElement | null}} viewport
@@ -39,7 +51,8 @@ function useReveal(viewport, selected) {
   const first = useRef(true);
   useLayoutEffect(() => {
     const box = viewport.current;
-    const card = box?.querySelector(first.current && !selected ? '.troubled' : '[aria-pressed="true"]');
+    const wanted = ['[aria-pressed="true"]', ...first.current ? ['.troubled', '.input'] : []];
+    const card = wanted.map((selector) => box?.querySelector(selector)).find(Boolean);
     first.current = false;
     if (!box || !card) return;
     const outer = box.getBoundingClientRect();
@@ -47,7 +60,7 @@ function useReveal(viewport, selected) {
     if (inner.left < outer.left || inner.right > outer.right) {
       box.scrollLeft += inner.left - outer.left - (outer.width - inner.width) / 2;
     }
-    if (inner.top < outer.top || inner.bottom > outer.bottom) {
+    if (inner.top < outer.top || inner.bottom + CAPTION > outer.bottom) {
       box.scrollTop += inner.top - outer.top - (outer.height - inner.height) / 2;
     }
   }, [viewport, selected]);
@@ -58,12 +71,13 @@ function useReveal(viewport, selected) {
  *   onSelect: (stage: string) => void}} props
  */
 export function Graph({ pipeline, spec, rates, selected, onSelect }) {
+  const viewport = useRef(/** @type {HTMLElement | null} */ (null));
+  const room = useWidth(viewport);
   // Each answer brings new objects, so the text of the shape decides on a new layout.
   const shape = JSON.stringify(verticesOf(pipeline, spec));
-  const layout = useMemo(() => layOut(JSON.parse(shape)), [shape]);
+  const layout = useMemo(() => layOut(JSON.parse(shape), room), [shape, room]);
   const { width, height, cards, edges } = layout;
   const [pointed, setPointed] = useState('');
-  const viewport = useRef(/** @type {HTMLElement | null} */ (null));
   useReveal(viewport, selected);
 
   /** @param {string} name */

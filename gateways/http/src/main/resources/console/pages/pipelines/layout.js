@@ -2,7 +2,7 @@
 // own in each of them, so it never passes behind a card.
 
 export const CARD = { width: 180, height: 72 };
-const COLUMN_GAP = 52;
+const COLUMN_GAP = { least: 48, most: 112 };
 const CARD_ROOM = 116;
 const LANE_ROOM = 20;
 const MARGIN = 24;
@@ -16,8 +16,8 @@ const SWEEPS = 8;
 /** @param {number[]} values */
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** @param {number} column */
-const leftOf = (column) => MARGIN + column * (CARD.width + COLUMN_GAP);
+/** @param {number} column @param {number} gap */
+const leftOf = (column, gap) => MARGIN + column * (CARD.width + gap);
 
 /**
  * Gives each vertex a slot, and each edge a route of slots. The edges of one source share their lane.
@@ -107,21 +107,22 @@ function cardsFirst(slots) {
   return cards.length > 0 ? cards : slots;
 }
 
-/** @param {Slot[]} slots */
-function pathThrough(slots) {
+/** @param {Slot[]} slots @param {number} gap */
+function pathThrough(slots, gap) {
   const curves = slots.slice(1).map(({ column, y }, index) => {
-    const x = leftOf(column);
-    const middle = x - COLUMN_GAP / 2;
-    return `H${x - COLUMN_GAP}C${middle} ${slots[index].y} ${middle} ${y} ${x} ${y}`;
+    const x = leftOf(column, gap);
+    const middle = x - gap / 2;
+    return `H${x - gap}C${middle} ${slots[index].y} ${middle} ${y} ${x} ${y}`;
   });
-  return `M${leftOf(slots[0].column) + CARD.width} ${slots[0].y}${curves.join('')}`;
+  return `M${leftOf(slots[0].column, gap) + CARD.width} ${slots[0].y}${curves.join('')}`;
 }
 
 /**
  * @param {Vertex[]} vertices
+ * @param {number} width the columns spread to fill it
  * @returns {Layout} with the cards in reading order
  */
-export function layOut(vertices) {
+export function layOut(vertices, width) {
   const { cards, columns, routes } = connect(vertices);
   for (const column of columns) align(column, 'left');
   for (let sweep = 0; sweep < SWEEPS; sweep++) {
@@ -129,15 +130,17 @@ export function layOut(vertices) {
     for (const column of columns) align(column, 'left');
   }
 
+  const spare = Math.floor(width / columns.length) - CARD.width;
+  const gap = Math.min(Math.max(spare, COLUMN_GAP.least), COLUMN_GAP.most);
   const slots = columns.flat();
   const top = Math.min(...slots.map(({ y, room }) => y - room / 2));
   for (const slot of slots) slot.y += MARGIN / 2 - top;
   return {
-    width: leftOf(columns.length) - COLUMN_GAP + MARGIN,
+    width: leftOf(columns.length, gap) - gap + MARGIN,
     height: Math.max(...slots.map(({ y, room }) => y + room / 2)) + MARGIN,
     cards: cards
-      .map(({ name, slot }) => ({ name, x: leftOf(slot.column), y: slot.y - CARD.height / 2 }))
+      .map(({ name, slot }) => ({ name, x: leftOf(slot.column, gap), y: slot.y - CARD.height / 2 }))
       .sort((a, b) => a.x - b.x || a.y - b.y),
-    edges: routes.map(({ from, to, slots: route }) => ({ from, to, path: pathThrough(route) })),
+    edges: routes.map(({ from, to, slots: route }) => ({ from, to, path: pathThrough(route, gap) })),
   };
 }

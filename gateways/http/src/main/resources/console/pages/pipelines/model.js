@@ -71,6 +71,7 @@ export const lacksWorker = (stage) => stage.workers.length === 0 && stage.waitin
 /**
  * @param {Stage} stage
  * @param {Pipeline} pipeline
+ * @returns {string}
  */
 export function stageState(stage, pipeline) {
   if (stage.parked > 0) return 'PARKED';

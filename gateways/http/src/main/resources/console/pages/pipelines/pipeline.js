@@ -1,4 +1,4 @@
-import { useMemo } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { path } from '../../kit/api.js';
 import { Button } from '../../kit/controls.js';
 import { Await } from '../../kit/empty.js';
@@ -22,6 +22,9 @@ import { selectStage, StageDetails, StageTable } from './stages.js';
  * @import { Pipeline, Spec } from './model.js'
  * @typedef {{spec: Spec, status: Pipeline}} Described
  */
+
+/** Rates need two answers, so the second one is asked for early. */
+const SECOND_SAMPLE_MS = 600;
 
 const TABS = [
   { id: 'instances', label: 'Instances' },
@@ -100,6 +103,11 @@ export default function PipelinePage({ namespace, name }) {
   /** @type {import('../../kit/poll.js').Loaded<Described>} */
   const loaded = usePoll(path`/objects/Pipeline/${namespace}/${name}`);
   const pipeline = loaded.data?.status;
+  const { loading, reload } = loaded;
+  useEffect(() => {
+    const timer = loading ? undefined : setTimeout(reload, SECOND_SAMPLE_MS);
+    return () => clearTimeout(timer);
+  }, [loading, reload]);
   const actions = pipeline && html`
     <${Button} icon="pencil" href=${href('/documents', { object: `Pipeline/${nameOf(pipeline)}` })}>Edit<//>
     <${PauseOrResume} name=${nameOf(pipeline)} paused=${pipeline.paused} />`;

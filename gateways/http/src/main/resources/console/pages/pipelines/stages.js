@@ -15,7 +15,8 @@ const workers = (stage) => html`
 
 /** @param {{pipeline: string, stage: string}} props */
 export function WorkCommand({ pipeline, stage }) {
-  return html`<${Command} text=${commandLine(['pipeline', 'work', '--exec', './worker', pipeline, ...operand(stage)])} />`;
+  const words = ['pipeline', 'work', '--exec', './worker', pipeline, ...operand(stage)];
+  return html`<${Command} text=${commandLine(words)} />`;
 }
 
 /**
@@ -34,7 +35,8 @@ export function StageDetails({ pipeline, spec, name }) {
     ['Failed attempts', count(stage.failed)],
     ['In back-off', count(stage.backingOff)],
     ['Timeout', timeout],
-    ['Attempts', retry && `${count(retry.maxAttempts)}, ${retry.backoff.from} to ${retry.backoff.to} apart`],
+    ['Attempts', retry && `up to ${count(retry.maxAttempts)}`],
+    ['Back-off', retry && `${retry.backoff.from} to ${retry.backoff.to}`],
     ['Writes to', streams && html`<span class="pipeline-list">${streams}</span>`],
     stage.workers.length > 0
       ? ['Workers', workers(stage)]
