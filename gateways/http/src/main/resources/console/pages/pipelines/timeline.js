@@ -47,7 +47,8 @@ function attemptsOf(instance, stage) {
 function parkedSpans({ timeline }, stage, end) {
   const steps = timeline.filter((step) => step.stage === stage.name || !step.stage);
   const times = steps.map((step) => Date.parse(step.at));
-  return steps.flatMap(({ kind }, index) => kind === 'PARKED' ? { from: times[index], to: times[index + 1] ?? end } : []);
+  return steps.flatMap(({ kind }, index) =>
+    kind === 'PARKED' ? { from: times[index], to: times[index + 1] ?? end } : []);
 }
 
 /** @param {{instance: Instance}} props */
@@ -77,7 +78,9 @@ export function Timeline({ instance }) {
             title="Parked for ${duration(span.to - span.from)}">parked</span>`)}
         ${bars.map((bar) => html`
           <span class="timeline-bar ${lookOf(bar.state).tone}" role="img" style=${place(bar)}
-            title=${visible(`Attempt ${bar.attempt} ${bar.text}`)}>${bar.attempt}</span>`)}
+            title=${visible(`Attempt ${bar.attempt} ${bar.text}`)}>
+            <span>${bar.attempt}</span><span>${lookOf(bar.state).word.toLowerCase()}</span>
+          </span>`)}
         ${bars.length === 0 && !instance.ended && stage.waitsFor.length > 0 && html`
           <span class="timeline-note label truncate">waits for ${stage.waitsFor.join(', ')}</span>`}
       </div>
@@ -94,7 +97,8 @@ export function Timeline({ instance }) {
           <span class="timeline-fold" style=${place(fold)} title="This wait is drawn shorter">
             ${duration(fold.to - fold.from)}
           </span>`)}
-        ${!instance.ended && html`<span class="timeline-now" style=${place({ from: end })} />`}
+        ${!instance.ended && html`
+          <span class="timeline-now" style=${place({ from: end })}>${axis.place(end) > 0.99 && 'now'}</span>`}
       </div>
       ${lanes.map(drawLane)}
     </div>`;
