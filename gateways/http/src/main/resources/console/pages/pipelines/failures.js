@@ -8,7 +8,7 @@ import { usePoll } from '../../kit/poll.js';
 import { missingRight, need } from '../../kit/rights.js';
 import { setParams, useParam } from '../../kit/router.js';
 import { Text } from '../../kit/text.js';
-import { nameOf } from './model.js';
+import { Badge, nameOf } from './model.js';
 import { CancelParked, RetryParked } from './orders.js';
 
 /**
@@ -24,15 +24,16 @@ const MANY_PARKED = 1000;
 /** @param {{pipeline: Pipeline, cause: Cause, chosen: boolean}} props */
 function CauseRow({ pipeline, cause: { stage, reason, count: amount }, chosen }) {
   // An empty or hidden reason is no filter: a retry by it would take the other reasons along.
-  const obstacle = missingRight([need('consume', pipeline.input)]) || (reason ? '' : 'They have no reason in common.');
+  const obstacle = missingRight([need('consume', pipeline.input)])
+    || (reason ? '' : 'They have no reason in common.');
   const filter = chosen
     ? { stage: null, reason: null }
     : { stage, reason: obstacle ? null : reason, state: 'parked', key: null, tab: null };
   return html`
     <li>
       <button type="button" class="failure" aria-pressed=${chosen} onClick=${() => setParams(filter)}>
-        <b class="numeric bad toned">${count(amount)}</b>
-        <span class="truncate">${stage}</span>
+        <span><${Badge} state="PARKED">${count(amount)} parked<//></span>
+        <span class="truncate"><span class="muted">at</span> ${stage}</span>
         <span class="truncate"><${Text} mono value=${reason || '(no reason)'} /></span>
       </button>
       <${RetryParked} label="Retry ${count(amount)}" kind="ghost" name=${nameOf(pipeline)} stage=${stage}
@@ -54,8 +55,8 @@ export function Failures({ pipeline }) {
   /** @type {import('../../kit/poll.js').Loaded<{reasons: Cause[], complete: boolean}>} */
   const { data, error, loading } = usePoll(`/pipelines/${name}/failures`, {}, { everyMs });
 
-  const causes = data?.reasons ?? [];
-  const chosen = causes.filter((cause) => reason && cause.reason === reason && (!stage || cause.stage === stage));
+  const causes = data?.reasons.filter((cause) => !stage || cause.stage === stage) ?? [];
+  const chosen = causes.filter((cause) => reason && cause.reason === reason);
   const atStage = stage ? pipeline.stages.find((each) => each.name === stage)?.parked ?? 0 : pipeline.parked;
   const withReason = data?.complete ? chosen.reduce((sum, cause) => sum + cause.count, 0) : undefined;
   const amount = reason ? withReason : atStage;
@@ -65,7 +66,7 @@ export function Failures({ pipeline }) {
   const label = ['Retry all', amount && count(amount), reason ? 'with this reason' : stage && `at ${stage}`];
 
   return html`
-    <${Card} flush title="Parked, by reason" actions=${html`
+    <${Card} flush title="Failures by reason" actions=${html`
       <${CancelParked} ...${selection} />
       <${RetryParked} ...${selection} kind="primary" label=${label.filter(Boolean).join(' ')} />`}>
       <${Failure} error=${error?.status !== 0 && error} />
@@ -75,6 +76,7 @@ export function Failures({ pipeline }) {
           <${CauseRow} key="${cause.stage} ${cause.reason}" pipeline=${pipeline} cause=${cause}
             chosen=${chosen.includes(cause)} />`)}
       </ul>
+      ${data && atStage === 0 && html`<p class="failures-none muted">Nothing is parked at this stage.</p>`}
       ${(causes.length > FEW || data?.complete === false) && html`
         <div class="failures-rest row">
           ${causes.length > FEW && html`

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { Button, Search, Segments } from '../../kit/controls.js';
 import { Empty } from '../../kit/empty.js';
 import { count, duration } from '../../kit/format.js';
@@ -37,7 +37,7 @@ const COLUMNS = [
   },
   { title: 'Key', width: 170, mono: true, cell: (row) => html`<${Text} value=${row.key} />` },
   { title: 'State', width: 140, cell: (row) => html`<${Badge} state=${row.state} />` },
-  { title: 'At', width: 130, cell: (row) => row.at.replaceAll(',', ', ') },
+  { title: 'At', width: 130, optional: true, cell: (row) => row.at.replaceAll(',', ', ') },
   {
     title: 'Last failure',
     mono: true,
@@ -58,6 +58,33 @@ function useSettled(text) {
     return () => clearTimeout(timer);
   }, [text]);
   return text && settled;
+}
+
+/**
+ * On a busy pipeline each answer brings other rows. While a row has the pointer or the focus, no row
+ * comes or goes.
+ * @param {InstanceRow[] | undefined} fresh
+ * @param {HTMLElement | null} list
+ */
+function useSteadyRows(fresh, list) {
+  const shown = useRef(fresh);
+  const held = fresh && list?.querySelector('tbody:hover, tbody:focus-within') && shown.current;
+  const rows = held ? held.map((row) => fresh.find(({ id }) => id === row.id) ?? row) : fresh;
+  shown.current = rows;
+  return { rows, outdated: rows?.length !== fresh?.length || rows?.some((row, index) => row !== fresh?.[index]) };
+}
+
+/**
+ * In a low window the list is below the fold, and a new filter would seem to do nothing.
+ * @param {{current: HTMLElement | null}} list
+ * @param {string} filters
+ */
+function useScrollToMatches(list, filters) {
+  const known = useRef(filters);
+  useEffect(() => {
+    if (filters && filters !== known.current) list.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+    known.current = filters;
+  }, [list, filters]);
 }
 
 /** @param {{name: string}} props */
@@ -100,20 +127,24 @@ export function Instances({ pipeline, spec }) {
   const [limit, setLimit] = useState(FIRST_ROWS);
   const query = { parked: state === 'parked', open: state === 'open', stage, reason, key, newest: true };
   const { data, error } = usePoll(`/pipelines/${nameOf(pipeline)}/instances`, { ...query, limit: limit + 1 });
+  const list = useRef(/** @type {HTMLElement | null} */ (null));
+  const { rows, outdated } = useSteadyRows(data?.slice(0, limit), list.current);
+  useScrollToMatches(list, state + stage + reason + key);
   const hidden = missingRight([need('consume', pipeline.input)]);
   const empty = html`
     <${NoInstances} pipeline=${pipeline} spec=${spec} wanted=${key} filtered=${Boolean(state || stage || reason)} />`;
 
   return html`
-    <div class="pipeline-instances stack">
+    <div class="pipeline-instances stack" ref=${list}>
       <${Toolbar}>
         <${Search} placeholder="Find by key" value=${typed} onChange=${setTyped} disabled=${hidden && !typed} />
         <${Segments} label="State" value=${state} options=${STATES} onChange=${setState} />
         <${FilterChip} name="stage" />
         <${FilterChip} name="reason" />
         ${hidden && html`<span class="label">Keys and reasons are hidden. ${hidden}</span>`}
+        ${outdated && html`<span class="pipeline-held label truncate">Held while you are in the list</span>`}
       <//>
-      <${Table} label="Instances" columns=${COLUMNS} rows=${data?.slice(0, limit)} error=${error} empty=${empty}
+      <${Table} label="Instances" columns=${COLUMNS} rows=${rows} error=${error} empty=${empty}
         rowKey=${(/** @type {InstanceRow} */ row) => row.id} href=${linkTo} />
       ${data?.length > limit && html`
         <div class="row">

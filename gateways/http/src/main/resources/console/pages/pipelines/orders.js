@@ -58,7 +58,7 @@ function matches({ name, stage, reason, amount }) {
       ['Pipeline', name],
       ['Parked at', stage || 'any stage'],
       ['Reason', reason ? html`<${Text} mono multiline value=${reason} />` : 'any'],
-      ['Instances', `all that match, listed or not${amount === undefined ? '' : `: ${count(amount)} now`}`],
+      ['Instances', amount === undefined ? 'all that match' : `all that match, ${count(amount)} at present`],
     ]} />`;
 }
 
