@@ -36,7 +36,8 @@ export const askPlan = (draft, signal) => send('POST', '/plan', { ...callOf('pla
  * Leaves out the warnings, whose counts change with the traffic.
  * @param {Plan} plan
  */
-const essence = (plan) => JSON.stringify(realChanges(plan).map(({ action, object, fields }) => [action, object, fields]));
+const essence = (plan) =>
+  JSON.stringify(realChanges(plan).map(({ action, object, fields }) => [action, object, fields]));
 
 /** @param {Plan} [plan] */
 export function whyNotApply(plan) {
@@ -65,7 +66,7 @@ export function Apply({ draft, plan, onApplied }) {
   }
 
   return html`
-    <${Action} label="Apply" icon="check" kind="primary" title="Apply the plan?" ...${call} run=${apply}
+    <${Action} small label="Apply" icon="check" kind="primary" title="Apply the plan?" ...${call} run=${apply}
       needs=${[need('manage')]} unavailable=${whyNotApply(plan)}
       typeName=${losses.map(({ kind, object }) => object.slice(kind.length + 1)).join(' ')}
       done=${(/** @type {Plan} */ result) => `Applied: ${summaryOf(result)}`} onDone=${onApplied}>

@@ -1,19 +1,18 @@
 import { useRef, useState } from 'preact/hooks';
 import { request } from '../../kit/api.js';
 import { Button, Select } from '../../kit/controls.js';
-import { Await } from '../../kit/empty.js';
+import { Await, Failure } from '../../kit/empty.js';
 import { html } from '../../kit/html.js';
 import { Page } from '../../kit/page.js';
 import { useLoad } from '../../kit/poll.js';
 import { setParams, useNamespace, useParam } from '../../kit/router.js';
 import { useSession } from '../../kit/session.js';
-import { toastError } from '../../kit/toast.js';
 import { readFiles } from './file-text.js';
 import { ObjectPicker } from './object-picker.js';
 import { KINDS, template } from './templates.js';
 import { edits, Workbench } from './workbench.js';
 
-const EXAMPLES = [{ value: '', label: 'Start from an example' }, ...KINDS.map((kind) => ({ value: kind, label: kind }))];
+const EXAMPLES = ['', ...KINDS].map((kind) => ({ value: kind, label: kind || 'Start from an example' }));
 
 /** @param {{object?: string, new?: string, file?: string}} source */
 function show(source) {
@@ -34,20 +33,23 @@ export default function DocumentsPage() {
   const { caller } = useSession();
   const [picking, setPicking] = useState(false);
   const [opened, setOpened] = useState(0);
+  const [fileError, setFileError] = useState(/** @type {unknown} */ (undefined));
   const chooser = useRef(/** @type {HTMLInputElement | null} */ (null));
-  const original = useLoad(async (signal) => object ? documentOf(object, signal) : example, [object, kind], { everyMs: 0 });
+  const load = async (/** @type {AbortSignal} */ signal) => (object ? documentOf(object, signal) : example);
+  const original = useLoad(load, [object, kind], { everyMs: 0 });
   const title = object || file || (example ? `New ${kind.toLowerCase()}` : 'New document');
 
   /** @param {File[]} files */
   async function open(files) {
     if (files.length === 0) return;
     const names = files.map(({ name }) => name).join(', ');
+    setFileError(undefined);
     try {
       edits.set(`${caller} ${names}`, await readFiles(files));
       setOpened(opened + 1);
       show({ file: names });
     } catch (error) {
-      toastError(error);
+      setFileError(error);
     }
   }
 
@@ -79,6 +81,7 @@ export default function DocumentsPage() {
       <${Button} icon="folder-open" onClick=${() => chooser.current?.click()}>Open a file<//>
       <input ref=${chooser} type="file" multiple hidden accept=".yaml,.yml,.json,.txt" onChange=${choose} />`}>
       <div class="stack" onDragOver=${drag} onDrop=${drag}>
+        <${Failure} error=${fileError} />
         <${Await} of=${original}>
           ${(/** @type {string} */ text) => html`
             <${Workbench} key="${title} ${opened}" source="${caller} ${title}" title=${title} original=${text}

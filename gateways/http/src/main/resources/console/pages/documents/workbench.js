@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { GuardedButton } from '../../kit/action.js';
 import { Button, Check } from '../../kit/controls.js';
 import { CopyAs } from '../../kit/copy-as.js';
@@ -23,6 +23,15 @@ import { obstacles, PlanView, summaryOf } from './plan.js';
 
 /** Edits that are not applied, by their source. They outlast a visit to another page. @type {Map<string, string>} */
 export const edits = new Map();
+
+/** @param {boolean} unsaved */
+function useLeaveWarning(unsaved) {
+  useEffect(() => {
+    const warn = (/** @type {Event} */ event) => event.preventDefault();
+    if (unsaved) addEventListener('beforeunload', warn);
+    return () => removeEventListener('beforeunload', warn);
+  }, [unsaved]);
+}
 
 /** @param {Plan} [plan] */
 function titleOf(plan) {
@@ -69,6 +78,7 @@ export function Workbench({ source, title, original, object }) {
     setAnswer({ draft, plan: result });
   }
 
+  useLeaveWarning(edits.has(source));
   useKey('Mod+Enter', () => blank || answer.busy || missingRight(needs) || makePlan());
 
   // A problem stays at its line during other edits, until that line changes or moves.
@@ -79,15 +89,15 @@ export function Workbench({ source, title, original, object }) {
   return html`
     <div class="workbench">
       <${Card} flush title=${html`<${Text} value=${title} max=${60} />`} actions=${html`
-        ${original && edits.has(source) && html`
-          <${Button} small kind="ghost" icon="rotate-ccw" onClick=${() => edit(original)}>Discard edits<//>`}
-        ${object && html`<${Delete} object=${object} />`}`}>
+        <${GuardedButton} small icon="diff" kind=${whyNotApply(plan) ? 'primary' : undefined} needs=${needs}
+          unavailable=${blank} busy=${answer.busy} onClick=${makePlan}>Plan<//>
+        <${Apply} draft=${draft} plan=${plan} onApplied=${applied} />`}>
         <${Editor} text=${text} problems=${problems} onChange=${edit} area=${area} />
         <div class="workbench-footer row wrap">
           <${CopyAs} ...${callOf('plan', draft)} disabled=${Boolean(blank)} />
-          <${GuardedButton} icon="diff" kind=${whyNotApply(plan) ? 'primary' : undefined} needs=${needs}
-            unavailable=${blank} busy=${answer.busy} onClick=${makePlan}>Plan<//>
-          <${Apply} draft=${draft} plan=${plan} onApplied=${applied} />
+          ${original && edits.has(source) && html`
+            <${Button} small kind="ghost" icon="rotate-ccw" onClick=${() => edit(original)}>Discard edits<//>`}
+          ${object && html`<${Delete} object=${object} />`}
         </div>
       <//>
       <${Card} title=${html`<span aria-live="polite">${titleOf(answer.plan)}</span>`}>
