@@ -1,10 +1,8 @@
-import { GuardedButton } from '../../kit/action.js';
 import { Check } from '../../kit/controls.js';
 import { Await } from '../../kit/empty.js';
 import { html } from '../../kit/html.js';
 import { usePoll } from '../../kit/poll.js';
-import { need } from '../../kit/rights.js';
-import { go, objectHref } from '../../kit/router.js';
+import { objectHref } from '../../kit/router.js';
 import { Text } from '../../kit/text.js';
 import { NamedList } from './named-list.js';
 
@@ -39,12 +37,6 @@ const COLUMNS = [
 export function Roles() {
   const loaded = usePoll('/objects', { kind: 'Role' });
   return html`<${NamedList} label="Roles" of=${loaded} columns=${COLUMNS} href=${linkTo} />`;
-}
-
-export function NewRole() {
-  return html`
-    <${GuardedButton} icon="plus" kind="primary" needs=${[need('cluster: admin')]}
-      onClick=${() => go('/documents', { new: 'Role' })}>New role<//>`;
 }
 
 /** @param {{roles: string[]}} holder */

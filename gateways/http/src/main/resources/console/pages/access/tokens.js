@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Action } from '../../kit/action.js';
+import { ActionDialog } from '../../kit/action-dialog.js';
 import { path } from '../../kit/api.js';
 import { Field, onValue, Select } from '../../kit/controls.js';
 import { CopyButton } from '../../kit/copy.js';
@@ -41,7 +42,8 @@ const secretOnce = ({ secret }) => html`
     <${CopyButton} text=${secret} label="Copy the secret" />
   </div>`;
 
-export function NewToken() {
+/** @param {{onClose: () => void}} props */
+export function NewToken({ onClose }) {
   const [form, setForm] = useState(BLANK);
   const { roles, expires } = form;
   const name = form.name.trim();
@@ -50,12 +52,12 @@ export function NewToken() {
   const flags = [...roles.map((role) => `--role=${role}`), expires && `--expires=${expires}`];
 
   return html`
-    <${Action} label="New token" icon="plus" kind="primary" confirm="Create" needs=${[need('cluster: admin')]}
+    <${ActionDialog} label="New token" confirm="Create" needs=${[need('cluster: admin')]}
       invalid=${name && roles.length > 0 ? '' : 'A token needs a name and a role.'}
       request=${{ method: 'POST', path: path`/tokens/${name}`, query: { role: roles, expires } }}
       command=${['token', 'create', ...flags, ...operand(name)]} result=${secretOnce}
       done=${() => `Created ${name}, but its secret was not shown. Revoke it, and create it again.`}
-      onClose=${() => setForm(BLANK)}>
+      onClose=${onClose}>
       <${Field} label="Name">
         <input autocomplete="off" spellcheck=${false} value=${form.name} onInput=${onValue(set('name'))} />
       <//>
@@ -88,10 +90,11 @@ const COLUMNS = [
   { title: html`<span class="sr-only">Actions</span>`, numeric: true, cell: (row) => html`<${Revoke} name=${row.name} />` },
 ];
 
-export function Tokens() {
+/** @param {{create: import('../../kit/html.js').Children}} props */
+export function Tokens({ create }) {
   const loaded = usePoll('/tokens');
   const empty = html`
     <${Empty} icon="key-round" text="No tokens yet. Give each program its own."
-      command="hadron token create ci --role viewer" />`;
+      action=${create} command="hadron token create ci --role viewer" />`;
   return html`<${NamedList} label="Tokens" of=${loaded} columns=${COLUMNS} empty=${empty} />`;
 }

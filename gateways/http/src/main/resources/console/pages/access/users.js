@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Action } from '../../kit/action.js';
+import { ActionDialog } from '../../kit/action-dialog.js';
 import { path } from '../../kit/api.js';
 import { Field, onValue } from '../../kit/controls.js';
 import { Empty } from '../../kit/empty.js';
@@ -46,16 +47,17 @@ function usePasswordForm() {
   return { form, set, input, flaw, clear: () => setForm(BLANK) };
 }
 
-export function NewUser() {
-  const { form, set, input, flaw, clear } = usePasswordForm();
+/** @param {{onClose: () => void}} props */
+export function NewUser({ onClose }) {
+  const { form, set, input, flaw } = usePasswordForm();
   const { roles, password } = form;
   const name = form.name.trim();
   return html`
-    <${Action} label="New user" icon="plus" kind="primary" confirm="Create" needs=${[need('cluster: admin')]}
+    <${ActionDialog} label="New user" confirm="Create" needs=${[need('cluster: admin')]}
       invalid=${name && roles.length > 0 ? flaw : 'A user needs a name and a role.'}
       request=${{ method: 'POST', path: path`/users/${name}`, query: { role: roles }, ...secretBody({ password }) }}
       command=${['user', 'create', ...roles.map((role) => `--role=${role}`), ...operand(name)]}
-      done=${() => `Created ${name}`} onClose=${clear}>
+      done=${() => `Created ${name}`} onClose=${onClose}>
       <${Field} label="Name">
         <input autocomplete="off" spellcheck=${false} value=${form.name} onInput=${onValue(set('name'))} />
       <//>
@@ -109,10 +111,11 @@ const COLUMNS = [
   },
 ];
 
-export function Users() {
+/** @param {{create: import('../../kit/html.js').Children}} props */
+export function Users({ create }) {
   const loaded = usePoll('/users');
   const empty = html`
     <${Empty} icon="users" text="No users yet. A user signs in with a password."
-      command="hadron user create support --role operator" />`;
+      action=${create} command="hadron user create support --role operator" />`;
   return html`<${NamedList} label="Users" of=${loaded} columns=${COLUMNS} empty=${empty} />`;
 }
