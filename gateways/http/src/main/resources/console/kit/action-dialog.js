@@ -131,7 +131,7 @@ export function ActionDialog(props) {
   const busy = progress !== undefined;
   const obstacle = missing || invalid || (typeName && typed.trim() !== typeName ? 'Type the name first.' : '');
   const footer = html`
-    <${CopyAs} request=${props.request} command=${props.command} stdin=${props.stdin} />
+    <${CopyAs} request=${props.request} command=${props.command} stdin=${props.stdin} disabled=${Boolean(invalid)} />
     <${Button} onClick=${onClose}>${busy && progress ? 'Stop' : 'Back'}<//>
     <${Button} type="submit" kind=${typeName || kind === 'danger' ? 'danger' : 'primary'} busy=${busy}
       disabled=${Boolean(obstacle)} title=${obstacle || undefined}>${confirm}<//>
@@ -142,7 +142,7 @@ export function ActionDialog(props) {
       ${props.children}
       ${typeName &&
       html`
-        <${Field} label=${html`This cannot be undone. Type <b class="mono">${typeName}</b> to confirm`}>
+        <${Field} label=${html`Type <b class="mono">${typeName}</b> to confirm`}>
           <input class="mono" autocomplete="off" spellcheck=${false} value=${typed} onInput=${onValue(setTyped)} />
         <//>
       `}

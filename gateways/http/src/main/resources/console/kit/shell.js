@@ -35,7 +35,7 @@ export function quote(word) {
   return parts.join('') || "''";
 }
 
-/** @param {Input | undefined} input */
+/** @param {Input | undefined} input @returns {string} */
 function pipe(input) {
   if (input === undefined) return '';
   if (typeof input !== 'string') return `${printf(input)} | `;
