@@ -32,7 +32,8 @@ function longPauses(spans, whole) {
   }
   const folds = pauses.sort((a, b) => length(b) - length(a)).slice(0, MOST_FOLDS);
   const unfolded = () => folds.reduce((rest, fold) => rest - length(fold), length(whole));
-  while (folds.length > 0 && length(folds[folds.length - 1]) < 2 * unfolded()) folds.pop();
+  const worthwhile = () => unfolded() > 0 && folds.every((fold) => length(fold) >= 2 * unfolded());
+  while (folds.length > 0 && !worthwhile()) folds.pop();
   return folds.sort((a, b) => a.from - b.from);
 }
 
@@ -58,12 +59,11 @@ export function timeAxis(spans) {
   const parts = cuts.slice(1).map((to, index) => ({ from: cuts[index], to, folded: index % 2 === 1 }));
   const plain = parts.filter((part) => !part.folded && length(part) > 0);
   const plainMs = plain.reduce((sum, part) => sum + length(part), 0);
-  const foldWidth = plainMs > 0 ? FOLD_WIDTH : 1 / Math.max(1, folds.length);
-  const shared = 1 - folds.length * foldWidth - plain.length * LEAST_WIDTH;
+  const shared = 1 - folds.length * FOLD_WIDTH - plain.length * LEAST_WIDTH;
 
   let left = 0;
   const pieces = parts.filter((part) => length(part) > 0).map((part) => {
-    const width = part.folded ? foldWidth : LEAST_WIDTH + (shared * length(part)) / plainMs;
+    const width = part.folded ? FOLD_WIDTH : LEAST_WIDTH + (shared * length(part)) / plainMs;
     left += width;
     return { ...part, left: left - width, width };
   });

@@ -1,4 +1,6 @@
-import { duration } from '../../kit/format.js';
+import { useState } from 'preact/hooks';
+import { Button } from '../../kit/controls.js';
+import { duration, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { visible } from '../../kit/text.js';
 import { formatTime, useZone } from '../../kit/time.js';
@@ -10,6 +12,8 @@ import { answeredAt, Badge, lookOf } from './model.js';
  * @import { Instance, StageRun } from './model.js'
  * @typedef {Span & {state: string, attempt: number, text: string}} Bar
  */
+
+const PENDING_LANES = 4;
 
 /**
  * Returns a bar for each attempt that has ended, runs, or is due later.
@@ -56,6 +60,9 @@ export function Timeline({ instance }) {
   useZone();
   const end = instance.ended ? Date.parse(instance.ended) : answeredAt(instance);
   const lanes = instance.stages.map((stage) => ({ stage, bars: attemptsOf(instance, stage) }));
+  const [expanded, setExpanded] = useState(false);
+  const pending = lanes.filter(({ stage, bars }) => stage.state === 'PENDING' && bars.length === 0);
+  const hidden = expanded ? [] : pending.slice(PENDING_LANES);
   const moments = [Date.parse(instance.started), end, ...instance.timeline.map((step) => Date.parse(step.at))];
   const axis = timeAxis([...moments.map((at) => ({ from: at, to: at })), ...lanes.flatMap(({ bars }) => bars)]);
 
@@ -100,6 +107,10 @@ export function Timeline({ instance }) {
         ${!instance.ended && html`
           <span class="timeline-now" style=${place({ from: end })}>${axis.place(end) > 0.99 && 'now'}</span>`}
       </div>
-      ${lanes.map(drawLane)}
-    </div>`;
+      ${lanes.filter((lane) => !hidden.includes(lane)).map(drawLane)}
+    </div>
+    ${hidden.length > 0 && html`
+      <div class="timeline-rest">
+        <${Button} small onClick=${() => setExpanded(true)}>Show ${plural(hidden.length, 'later stage')}<//>
+      </div>`}`;
 }
