@@ -51,7 +51,8 @@ function useReveal(viewport, selected) {
   const first = useRef(true);
   useLayoutEffect(() => {
     const box = viewport.current;
-    const wanted = ['[aria-pressed="true"]', ...first.current ? ['.troubled', '.input'] : []];
+    const opening = first.current;
+    const wanted = ['[aria-pressed="true"]', ...opening ? ['.troubled', '.input'] : []];
     const card = wanted.map((selector) => box?.querySelector(selector)).find(Boolean);
     first.current = false;
     if (!box || !card) return;
@@ -60,7 +61,7 @@ function useReveal(viewport, selected) {
     if (inner.left < outer.left || inner.right > outer.right) {
       box.scrollLeft += inner.left - outer.left - (outer.width - inner.width) / 2;
     }
-    if (inner.top < outer.top || inner.bottom + CAPTION > outer.bottom) {
+    if (opening || inner.top < outer.top || inner.bottom + CAPTION > outer.bottom) {
       box.scrollTop += inner.top - outer.top - (outer.height - inner.height) / 2;
     }
   }, [viewport, selected]);

@@ -40,6 +40,8 @@ function EventValue({ input, id }) {
 function EventCard({ instance, pipeline }) {
   const { id, key, type, eventId, started, ended, revision } = instance;
   const input = pipeline?.input;
+  const message = input && objectHref('Stream', input, { message: id });
+  const newest = pipeline?.revision ?? revision;
   const sameKey = objectHref('Pipeline', instance.pipeline, { key });
   return html`
     <${Card} title="Event">
@@ -47,10 +49,10 @@ function EventCard({ instance, pipeline }) {
         key && ['Key', html`<a href=${sameKey} title="All instances of this key"><${Text} mono value=${key} /></a>`],
         type && ['Type', html`<${Text} mono value=${type} />`],
         eventId && ['Id', html`<${Text} mono value=${eventId} />`],
-        input && ['Message', html`<a class="mono" href=${objectHref('Stream', input, { message: id })}>${input}/${id}</a>`],
+        input && ['Message', html`<a class="mono" href=${message}>${input}/${id}</a>`],
         ['Started', html`<${Time} value=${started} />`],
         [ended ? 'Took' : 'Open for', duration(openMs(instance))],
-        pipeline && pipeline.revision !== revision && ['Revision', `${revision}; the pipeline has ${pipeline.revision}`],
+        newest !== revision && ['Revision', `${revision}; the pipeline has ${newest}`],
       ]} />
       ${input && html`<${EventValue} input=${input} id=${id} />`}
     <//>`;
@@ -71,7 +73,7 @@ export default function InstancePage({ namespace, name, partition, offset }) {
     ${instance.run > 1 && `, run ${instance.run}`}`;
   return html`
     <${Page} title=${html`<${Text} value=${instance.key || instance.id} max=${80} />`} subtitle=${subtitle}
-      state=${html`<${Badge} state=${stateOf(instance)} />`}
+      state=${html`<${Badge} state=${stateOf(instance, pipeline)} />`}
       actions=${html`<${instance.ended ? Rerun : Cancel} instance=${instance} />`}>
       <${Await} of=${loaded}>${() => html`<${Verdict} instance=${instance} pipeline=${pipeline} />`}<//>
       ${!instance.ended && html`<${Notes} notes=${pipeline?.problems.map(sentence)} />`}

@@ -122,7 +122,15 @@ export const canOnlyBeCancelled = (instance) =>
 export const openMs = ({ started, ended, ageMs }) => (ended ? Date.parse(ended) - Date.parse(started) : ageMs);
 
 /**
- * A parked stage matters more than a parallel one that still runs.
+ * The broker counts an instance as running while any stage could run. This names its obstacle.
  * @param {Instance} instance
+ * @param {Pipeline} [pipeline]
  */
-export const stateOf = (instance) => (parkedStages(instance).length > 0 ? 'PARKED' : instance.state);
+export function stateOf(instance, pipeline) {
+  const { state, stages } = instance;
+  if (parkedStages(instance).length > 0) return 'PARKED';
+  if (state !== 'RUNNING' || stages.some((stage) => stage.state === 'RUNNING')) return state;
+  if (pipeline?.paused) return 'PAUSED';
+  const starved = pipeline?.stages.filter(lacksWorker).map(({ name }) => name);
+  return stages.some((stage) => stage.state === 'READY' && starved?.includes(stage.name)) ? 'NO_WORKER' : 'READY';
+}

@@ -47,7 +47,7 @@ export function PauseOrResume({ name, paused }) {
     : html`
       <${Action} key="pause" label="Pause" icon="pause" title="Pause ${name}?"
         ...${order('pause', name)} done=${() => `Paused ${name}`}>
-        <p>No instance starts, and workers get no tasks. Running attempts may finish. New events wait in the input.</p>
+        <p>No instance starts, and workers get no tasks. Running attempts may finish.</p>
       <//>`;
 }
 

@@ -7,7 +7,7 @@ import { href } from '../../kit/router.js';
 import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 import { useNow } from '../../kit/time.js';
-import { answeredAt, instanceHref, lookOf, openMs, parkedStages, stateOf } from './model.js';
+import { answeredAt, instanceHref, lookOf, parkedStages, stateOf } from './model.js';
 import { Retry } from './orders.js';
 import { WorkCommand } from './stages.js';
 
@@ -40,7 +40,9 @@ function lastReason({ timeline }, stage) {
 /** @param {Instance} instance @param {StageRun} stage @param {Pipeline} [pipeline] */
 function activity(instance, stage, pipeline) {
   const { name, state, attempts, at, worker } = stage;
-  if (state === 'RUNNING') return html`<div>Attempt ${attempts} of ${name} runs at <${Text} value=${worker} />.</div>`;
+  if (state === 'RUNNING') {
+    return html`<div>Attempt ${attempts} of ${name} runs at <${Text} value=${worker} />.</div>`;
+  }
   if (state !== 'READY') return null;
   if (at && Date.parse(at) > answeredAt(instance)) {
     return html`
@@ -57,15 +59,16 @@ function activity(instance, stage, pipeline) {
 
 /**
  * @param {Instance} instance
+ * @param {string} state
  * @returns {{title: Children, body?: Children, action?: Children}}
  */
-function explain(instance) {
+function explain(instance, state) {
   const { pipeline, timeline, behind, ended } = instance;
   const at = instance.at.replaceAll(',', ', ');
   const order = timeline.findLast(({ kind }) => kind === 'RETRIED' || kind === 'RERUN');
   const second = order?.kind === 'RERUN' ? 'The rerun' : 'The retry';
 
-  switch (stateOf(instance)) {
+  switch (state) {
     case 'PARKED': {
       const parked = parkedStages(instance);
       const attempts = parked.length === 1 && parked[0].attempts;
@@ -79,10 +82,10 @@ function explain(instance) {
         action: html`<${Retry} instance=${instance} />`,
       };
     }
-    case 'DONE':
-      return order && ended
-        ? { title: `${second} worked: all stages were done ${duration(Date.parse(ended) - Date.parse(order.at))} later` }
-        : { title: `All stages were done in ${duration(openMs(instance))}` };
+    case 'DONE': {
+      const took = duration(Date.parse(ended ?? '') - Date.parse(order?.at ?? instance.started));
+      return { title: order ? `${second} worked: all stages were done ${took} later` : `Done in ${took}` };
+    }
     case 'CANCELLED':
       return { title: html`Cancelled by <${Text} value=${timeline.at(-1)?.who} />` };
     case 'DEAD_LETTERED':
@@ -100,15 +103,18 @@ function explain(instance) {
       return { title: html`Its event is due <${Countdown} instance=${instance} until=${instance.delayedUntil} />` };
     case 'QUEUED':
       return { title: 'Waits until fewer than maxParallel instances run' };
+    case 'RUNNING':
+      return { title: order ? `${second} is running at ${at}` : `Running at ${at}` };
     default:
-      return { title: order ? `${second} is under way at ${at}` : `Under way at ${at}` };
+      return { title: order ? `${second} waits at ${at}` : `Waits at ${at}` };
   }
 }
 
 /** @param {{instance: Instance, pipeline?: Pipeline}} props */
 export function Verdict({ instance, pipeline }) {
-  const { title, body, action } = explain(instance);
-  const { tone, icon } = lookOf(stateOf(instance));
+  const state = stateOf(instance, pipeline);
+  const { title, body, action } = explain(instance, state);
+  const { tone, icon } = lookOf(state);
   return html`
     <${Notice} tone=${tone} icon=${icon} title=${html`<span aria-live="polite">${title}</span>`} action=${action}>
       <div class="instance-verdict">
