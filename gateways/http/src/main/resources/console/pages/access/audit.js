@@ -31,7 +31,8 @@ const RANGES = [
 /** @param {Entry} entry */
 function badge({ action, result = '' }) {
   const fine = ['OK', 'UNCHANGED'].includes(result);
-  return html`<${State} tone=${fine ? 'neutral' : 'warning'} icon=${fine ? 'check' : undefined}>${sentence(action)}<//>`;
+  return html`
+    <${State} tone=${fine ? 'neutral' : 'warning'} icon=${fine ? 'check' : undefined}>${sentence(action)}<//>`;
 }
 
 /** @type {import('../../kit/table.js').Column<Entry>[]} */
@@ -57,10 +58,11 @@ function newestFirst(entries) {
 
 /** @param {{entry: Entry, onClose: () => void}} props */
 function EntryDrawer({ entry, onClose }) {
-  const { by, text, objects, result, reason, address, client, node } = entry;
-  const facts = { caller: by, request: text, objects: objects?.join('\n'), result, detail: reason, address, client, node };
+  const { by: caller, text: request, objects, result, reason: detail, address, client, node } = entry;
+  const facts = { caller, request, objects: objects?.join('\n'), result, detail, address, client, node };
   return html`
-    <${Drawer} title=${sentence(entry.action)} subtitle=${html`<${Time} millis value=${entry.time} />`} onClose=${onClose}>
+    <${Drawer} title=${sentence(entry.action)} subtitle=${html`<${Time} millis value=${entry.time} />`}
+      onClose=${onClose}>
       <${Facts} items=${Object.entries(facts).map(([name, value]) =>
         value && [sentence(name), html`<${Text} mono multiline value=${value} max=${Infinity} />`])} />
     <//>`;
@@ -75,9 +77,10 @@ export function Audit() {
   const rows = data && newestFirst(data.json).filter(({ by, action, text, reason, objects }) =>
     [by, action, text, reason, objects].join(' ').toLowerCase().includes(filter.trim().toLowerCase()));
   const entry = rows?.find((row) => row.id === id);
+  const showAll = () => setParams({ q: null, from: null, all: true });
   const empty = html`
     <${Empty} icon="shield" text="No entries to show." command="hadron cluster audit --all"
-      action=${html`<${Button} onClick=${() => setParams({ q: null, from: null, all: true })}>Show all entries<//>`} />`;
+      action=${html`<${Button} onClick=${showAll}>Show all entries<//>`} />`;
 
   return html`
     <${Toolbar}>

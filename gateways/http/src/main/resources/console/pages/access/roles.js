@@ -48,7 +48,8 @@ export function roleLinks({ roles }) {
 export function RoleChoice({ chosen, onChange }) {
   const loaded = usePoll('/objects', { kind: 'Role' }, { everyMs: 0 });
   /** @param {string} name */
-  const toggle = (name) => onChange(chosen.includes(name) ? chosen.filter((each) => each !== name) : [...chosen, name]);
+  const toggle = (name) =>
+    onChange(chosen.includes(name) ? chosen.filter((each) => each !== name) : [...chosen, name]);
   return html`
     <fieldset class="role-choice">
       <legend class="field-label">Roles</legend>

@@ -16,7 +16,10 @@ import { Ago } from '../../kit/time.js';
 import { NamedList } from './named-list.js';
 import { RoleChoice, roleLinks } from './roles.js';
 
-/** @typedef {{name: string, roles: string[], createdBy: string, expires: string | null, lastUsed: string | null}} Token */
+/**
+ * @typedef {{name: string, roles: string[], createdBy: string, expires: string | null,
+ *   lastUsed: string | null}} Token
+ */
 
 const BLANK = { name: '', roles: /** @type {string[]} */ ([]), expires: '90d' };
 const LIFETIMES = [
@@ -87,7 +90,11 @@ const COLUMNS = [
   { title: 'Created by', optional: true, cell: (row) => html`<${Text} value=${row.createdBy} />` },
   { title: 'Last used', width: 120, cell: (row) => when(row.lastUsed), sort: (row) => row.lastUsed ?? '' },
   { title: 'Expires', width: 130, cell: expiry, sort: (row) => row.expires ?? 'never' },
-  { title: html`<span class="sr-only">Actions</span>`, numeric: true, cell: (row) => html`<${Revoke} name=${row.name} />` },
+  {
+    title: html`<span class="sr-only">Actions</span>`,
+    numeric: true,
+    cell: (row) => html`<${Revoke} name=${row.name} />`,
+  },
 ];
 
 /** @param {{create: import('../../kit/html.js').Children}} props */

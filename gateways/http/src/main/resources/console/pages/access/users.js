@@ -42,7 +42,8 @@ function usePasswordForm() {
       <input type="password" autocomplete=${field === 'old' ? 'current-password' : 'new-password'}
         value=${form[field]} onInput=${onValue(set(field))} />
     <//>`;
-  const flaw = (form.password.length < SHORTEST_PASSWORD && `A password has at least ${SHORTEST_PASSWORD} characters.`)
+  const short = form.password.length < SHORTEST_PASSWORD;
+  const flaw = (short && `A password has at least ${SHORTEST_PASSWORD} characters.`)
     || (form.password === form.again ? '' : 'The two passwords differ.');
   return { form, set, input, flaw, clear: () => setForm(BLANK) };
 }
@@ -77,7 +78,8 @@ export function ChangePassword({ name, inRow }) {
     <${Action} ...${look} title="Change the password of ${name}" confirm="Change" invalid=${flaw}
       needs=${own ? [] : [need('cluster: admin')]}
       request=${{ method: 'PUT', path: path`/users/${name}/password`, ...body }}
-      command=${['user', 'passwd', ...operand(name)]} done=${() => `Changed the password of ${name}`} onClose=${clear}>
+      command=${['user', 'passwd', ...operand(name)]}
+      done=${() => `Changed the password of ${name}`} onClose=${clear}>
       <p>${own ? 'Your sessions end, so you will sign in again.' : 'All sessions of this user end.'}</p>
       ${own && input('old', 'Old password')}
       ${input('password', 'New password')}
