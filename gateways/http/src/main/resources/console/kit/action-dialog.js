@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { asApiError, request as call } from './api.js';
 import { Button, Field, onValue } from './controls.js';
 import { CopyAs } from './copy-as.js';
@@ -79,7 +79,7 @@ export function ActionFailure({ error, partial }) {
 function useRun({ label, request, run, done, result, onDone, onClose }) {
   const [status, setStatus] = useState(/** @type {Status} */ ({}));
   const closing = useMemo(() => new AbortController(), []);
-  useEffect(() => () => closing.abort(), [closing]);
+  useLayoutEffect(() => () => closing.abort(), [closing]);
 
   async function start() {
     const { signal } = closing;
@@ -110,12 +110,30 @@ function useRun({ label, request, run, done, result, onDone, onClose }) {
 }
 
 /**
+ * An action that takes effect despite an error can remove the row that holds its dialog. The error
+ * then becomes a toast.
+ * @param {ApiError | undefined} error
+ * @param {() => void} [onClose]
+ * @returns {() => void} closes the dialog without that toast
+ */
+function useLastingError(error, onClose) {
+  const unread = useRef(error);
+  unread.current = error;
+  useLayoutEffect(() => () => unread.current && toastError(unread.current), []);
+  return () => {
+    unread.current = undefined;
+    onClose?.();
+  };
+}
+
+/**
  * Asks before an action, runs it, and shows its failure or its result.
  * @param {ActionProps} props
  */
 export function ActionDialog(props) {
-  const { label, title = label, confirm = label, kind, wide, typeName, invalid, onClose } = props;
+  const { label, title = label, confirm = label, kind, wide, typeName, invalid } = props;
   const [{ progress, error, partial, answer }, start] = useRun(props);
+  const onClose = useLastingError(error, props.onClose);
   const [typed, setTyped] = useState('');
   const missing = missingRight(props.needs ?? []);
 
