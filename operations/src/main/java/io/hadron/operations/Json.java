@@ -1,6 +1,7 @@
 package io.hadron.operations;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes JSON. Fields keep their order. */
 public final class Json {
     private static final JsonMapper MAPPER =
-            JsonMapper.builder()
+            JsonMapper.builder(forgetful().build())
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                     .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
@@ -41,7 +42,7 @@ public final class Json {
 
     /** Records may be larger than Jackson's default limits. */
     private static final JsonFactory LINES =
-            JsonFactory.builder()
+            forgetful()
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
                                     .maxStringLength(Integer.MAX_VALUE)
@@ -50,6 +51,14 @@ public final class Json {
                     .build();
 
     private Json() {}
+
+    /**
+     * By default a factory keeps thousands of field names of any length, which callers of a node
+     * choose.
+     */
+    private static JsonFactoryBuilder forgetful() {
+        return new JsonFactoryBuilder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES);
+    }
 
     public static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
