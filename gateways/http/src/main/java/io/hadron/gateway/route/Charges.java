@@ -11,6 +11,7 @@ final class Charges {
 
     private final HttpExchange exchange;
     private final long mostBytes;
+    private long bodyBytes;
     private long reserved;
     private long answered;
 
@@ -19,8 +20,16 @@ final class Charges {
         this.mostBytes = budget.limit() - budget.limit() / 8;
     }
 
+    /**
+     * The port has charged the body. It counts here, or a request that can never fit would be told
+     * to try again.
+     */
+    void body(long bytes) {
+        bodyBytes = bytes;
+    }
+
     void reserve(long bytes) {
-        if (reserved + bytes > mostBytes) {
+        if (bodyBytes + reserved + bytes > mostBytes) {
             throw ApiFailure.tooLarge(
                     "the request needs more than " + Figures.size(mostBytes) + " of memory",
                     "Send less, or ask for less, at a time.");

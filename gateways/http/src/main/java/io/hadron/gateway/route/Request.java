@@ -133,6 +133,7 @@ public final class Request implements Call {
                 body =
                         exchange.body(
                                 route.bodies().isEmpty() ? STRAY_BODY_BYTES : route.maxBodyBytes());
+                charges.body(body.length);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
