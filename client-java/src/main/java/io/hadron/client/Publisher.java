@@ -1,6 +1,7 @@
 package io.hadron.client;
 
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes events to one stream. Thread-safe.
@@ -50,9 +51,10 @@ public interface Publisher extends AutoCloseable {
      * Checks an event's size, headers, time and id against the rules of the stream, without
      * publishing it. Interceptors do not run.
      *
+     * @return a warning if retention would delete the record at once, else null
      * @throws HadronException.Invalid if the stream would refuse the event
      */
-    default void check(Event event) {
+    default @Nullable String check(Event event) {
         throw new UnsupportedOperationException("this publisher cannot check events");
     }
 

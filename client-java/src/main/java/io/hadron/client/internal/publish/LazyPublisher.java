@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens its publisher at the first use, and tries again at the next use if that fails. Thread-safe.
@@ -75,8 +76,8 @@ public final class LazyPublisher implements Publisher {
     }
 
     @Override
-    public void check(Event event) {
-        open().check(event);
+    public @Nullable String check(Event event) {
+        return open().check(event);
     }
 
     @Override

@@ -71,14 +71,14 @@ public final class RecordRules {
         return headers;
     }
 
-    /** Throws if the publisher or the leader would refuse the event for its contents. */
-    void check(Event event, StreamLimits limits, StreamInfo stream) {
+    /** Implements {@link io.hadron.client.Publisher#check}. */
+    @Nullable String check(Event event, StreamLimits limits, StreamInfo stream) {
         List<RecordHeader> headers = headersOf(event);
         byte[] key = event.key();
         byte[] value = event.value();
         checkedSize(
                 limits, key == null ? 0 : key.length, value == null ? 0 : value.length, headers);
-        timeOf(event, limits);
+        long timestamp = timeOf(event, limits);
         if (headers.size() > BatchLimits.MOST_HEADERS) {
             throw refused(
                     ErrorCode.INVALID_REQUEST,
@@ -92,6 +92,10 @@ public final class RecordRules {
                                     ? "an integer from 0 to 2^63 - 2"
                                     : "not empty"));
         }
+        long retention = limits.retentionMs();
+        return retention > 0 && clock.millis() - timestamp > retention
+                ? tooOld(timestamp, retention)
+                : null;
     }
 
     private static boolean isId(RecordHeader header, StreamInfo stream) {
@@ -192,14 +196,17 @@ public final class RecordRules {
             tell(problem + ". The record is published as one of " + Instant.ofEpochMilli(meant));
         }
         if (now - meant > retention && expired.isDue(now)) {
-            tell(
-                    "a record of "
-                            + Instant.ofEpochMilli(meant)
-                            + " is older than the stream keeps records ("
-                            + Duration.ofMillis(retention)
-                            + "), so it is deleted soon after it is published");
+            tell(tooOld(meant, retention));
         }
         return meant;
+    }
+
+    private static String tooOld(long timestamp, long retention) {
+        return "a record of "
+                + Instant.ofEpochMilli(timestamp)
+                + " is older than the stream keeps records ("
+                + Duration.ofMillis(retention)
+                + "), so it is deleted soon after it is published";
     }
 
     private void tell(String notice) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link Publisher} for the application's threads. */
 public final class StreamPublisher implements Publisher {
@@ -83,8 +84,8 @@ public final class StreamPublisher implements Publisher {
     }
 
     @Override
-    public void check(Event event) {
-        rules.check(event, layout.limits(), layout.info());
+    public @Nullable String check(Event event) {
+        return rules.check(event, layout.limits(), layout.info());
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.hadron.operations.data.ReceiptJson;
 import io.hadron.server.gateway.MemoryBudget;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** Publishes the records of a body, after it has checked all of them. */
 public final class PublishRoutes {
@@ -81,7 +83,7 @@ public final class PublishRoutes {
         }
         boolean atomic = request.get(ATOMIC);
         try (Publishers.Lease lease = publishers.lend(target, atomic ? 0 : upload.bodyBytes())) {
-            upload.check(event -> check(request, lease.publisher(), event));
+            check(request, lease.publisher(), upload);
             return atomic && upload.count() > 0
                     ? commit(request, stream, upload)
                     : send(request, lease, upload);
@@ -116,15 +118,25 @@ public final class PublishRoutes {
         }
     }
 
+    private static void check(Request request, Publisher publisher, Upload upload) {
+        AtomicBoolean warned = new AtomicBoolean();
+        upload.check(event -> {
+            String warning = warningOf(request, publisher, event);
+            if (warning != null && !warned.getAndSet(true)) {
+                request.say(warning);
+            }
+        });
+    }
+
     /**
      * A kept publisher may not have heard of a change yet, so only a refusal by fresh rules counts.
      */
-    private static void check(Request request, Publisher publisher, Event event) {
+    private static @Nullable String warningOf(Request request, Publisher publisher, Event event) {
         try {
-            publisher.check(event);
+            return publisher.check(event);
         } catch (HadronException.Invalid refused) {
             request.admin().metadata(List.of(publisher.stream()));
-            publisher.check(event);
+            return publisher.check(event);
         }
     }
 
@@ -148,10 +160,9 @@ public final class PublishRoutes {
     }
 
     private Answer commit(Request request, String stream, Upload upload) {
-        charge(
-                request,
-                Math.min(TRANSACTION_BUFFER, 2 * upload.heapBytes())
-                        + TRANSACTION_RECORD_BYTES * upload.count());
+        long buffer =
+                Math.min(TRANSACTION_BUFFER, 2 * upload.heapBytes()) - upload.paidBatchBytes();
+        charge(request, Math.max(0, buffer) + TRANSACTION_RECORD_BYTES * upload.count());
         Committed committed =
                 request.client()
                         .inTransaction(

@@ -201,6 +201,11 @@ public final class Upload {
         return bodyBytes;
     }
 
+    /** Returns the charged memory that is free for batches. */
+    long paidBatchBytes() {
+        return longest;
+    }
+
     /** Known after the check. */
     int count() {
         return count;
