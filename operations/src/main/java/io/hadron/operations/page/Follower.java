@@ -160,6 +160,11 @@ public final class Follower implements AutoCloseable {
         }
     }
 
+    /** Returns true if a leader has reported offsets that have not come yet. */
+    public boolean isBehind() {
+        return reader != null && !reader.caughtUp();
+    }
+
     public Cursor cursor() {
         List<Range> ranges = new ArrayList<>();
         unread.values().forEach(ranges::addAll);

@@ -11,7 +11,7 @@ import java.time.Duration;
 /** The records of a follower as events. Each id is the cursor after its record. */
 final class RecordFeed implements EventFeed {
     private static final Duration WAIT = Duration.ofMillis(500);
-    private static final Duration SILENT_WAIT = Duration.ofSeconds(2);
+    private static final int SILENT_WAITS = 4;
     private static final int RECORDS_A_FLUSH = 500;
 
     private final Follower follower;
@@ -20,7 +20,7 @@ final class RecordFeed implements EventFeed {
     private long left;
     private String id;
     private boolean begun;
-    private boolean starved;
+    private int stalledWaits;
 
     /** Fails if the follower's cursor has too many partitions. */
     RecordFeed(Follower follower, ReadBuffers memory, RecordJson form, long count) {
@@ -55,6 +55,7 @@ final class RecordFeed implements EventFeed {
             id = follower.cursor().text();
             out.data(id, record);
             left--;
+            stalledWaits = 0;
         }
         return record != null;
     }
@@ -63,15 +64,18 @@ final class RecordFeed implements EventFeed {
     private void idle(EventStream out) throws IOException {
         follower.catchUp();
         String now = follower.cursor().text();
+        boolean starves = memory.hasStarved(Duration.ZERO);
+        stalledWaits = now.equals(id) && (starves || follower.isBehind()) ? stalledWaits + 1 : 0;
         if (!now.equals(id)) {
             id = now;
             out.id(id);
         }
-        boolean starves = memory.hasStarved(SILENT_WAIT);
-        if (starves && !starved) {
-            out.comment("waiting for memory that other HTTP requests hold");
+        if (stalledWaits == SILENT_WAITS) {
+            out.comment(
+                    starves
+                            ? "waiting for memory that other HTTP requests hold"
+                            : "waiting for an open transaction, a quota or a leader");
         }
-        starved = starves;
     }
 
     @Override
