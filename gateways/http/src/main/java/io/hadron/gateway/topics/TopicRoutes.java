@@ -16,6 +16,7 @@ import io.hadron.operations.topic.TopicJson;
 import io.hadron.server.gateway.MemoryBudget;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /** Publishes to topics, sends requests, and listens. */
 public final class TopicRoutes {
@@ -76,9 +77,12 @@ public final class TopicRoutes {
             throw OperationFailure.usage("the timeout is 0", "Give a time such as timeout=5s.");
         }
         Event event = new Upload(request, request::charge).single();
-        TopicMessage reply =
-                request.client().topics().request(request.path("topic"), event, request.timeout());
-        return Answer.json(TopicJson.of(reply, RecordJson.forWriting(false)));
+        CompletableFuture<TopicMessage> reply =
+                request.client()
+                        .topics()
+                        .requestAsync(request.path("topic"), event, request.timeout());
+        request.exchange().onClose(() -> reply.cancel(false));
+        return Answer.json(TopicJson.of(reply.join(), RecordJson.forWriting(false)));
     }
 
     private Answer listen(Request request) {
