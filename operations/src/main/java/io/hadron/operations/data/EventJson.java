@@ -105,7 +105,11 @@ public final class EventJson {
             String name = in.currentName();
             if (!USED.contains(name) && !IGNORED.contains(name)) {
                 String near = Spelling.didYouMean(name, USED);
-                throw new IllegalArgumentException(("unknown field " + name + "; " + near).strip());
+                String advice =
+                        near.isBlank()
+                                ? "the contents of a record go into the field value"
+                                : near.strip();
+                throw new IllegalArgumentException("unknown field " + name + "; " + advice);
             }
             in.nextToken();
             if (name.equals("headers")) {

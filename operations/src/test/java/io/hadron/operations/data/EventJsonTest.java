@@ -122,6 +122,7 @@ class EventJsonTest {
             delimiter = '|',
             value = {
                 "{\"vlue\":1} | Did you mean value?",
+                "{\"customer\":1} | go into the field value",
                 "{\"value\":1,\"timestamp\":-86400000} | is not a time",
                 "{\"value\":1,\"timestamp\":\"1969-07-20\"} | before 1970",
                 "{} | the field value is missing",
