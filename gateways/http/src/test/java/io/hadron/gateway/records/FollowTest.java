@@ -6,6 +6,7 @@ import io.hadron.client.Transaction;
 import io.hadron.client.admin.AccessAdmin;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.TestNode;
+import io.hadron.launch.LocalPorts;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,6 +138,10 @@ class FollowTest {
                 Map.of(
                         "HADRON_NODE_ID",
                         id,
+                        "HADRON_CONTROLLER_PORT",
+                        Integer.toString(LocalPorts.free()),
+                        "HADRON_PEER_PORT",
+                        Integer.toString(LocalPorts.free()),
                         "HADRON_PEER_TIMEOUT",
                         "30s",
                         "HADRON_CLUSTER_SECRET",

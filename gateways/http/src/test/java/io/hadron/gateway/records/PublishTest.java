@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -140,14 +139,19 @@ class PublishTest {
     }
 
     @Test
-    @Tag("slow")
     void aLaterFailureHasReceiptsUnlessTheRequestIsAtomic() {
         TestStream stream = TestStream.of("type: OutTable, dedupe: {ids: integer, maxIds: 1}");
-        // The stream forgets the lowest of these ids, and then refuses them.
+        // At its checkpoint after 2 MiB, the stream forgets the lowest of these ids, and then
+        // refuses them.
         stream.lines(
                         "",
                         IntStream.range(1, 2_000)
-                                .mapToObj(i -> "{\"value\":0,\"id\":" + 2 * i + "}\n")
+                                .mapToObj(i ->
+                                        "{\"value\":"
+                                                + "7".repeat(1_200)
+                                                + ",\"id\":"
+                                                + 2 * i
+                                                + "}\n")
                                 .collect(Collectors.joining()))
                 .ok();
         JsonNode committed = stream.post("atomic=true&id=5000", "a").ok().get(0);

@@ -1,7 +1,7 @@
 package io.hadron.gateway.records;
 
 import static io.hadron.gateway.records.TestStream.event;
-import static io.hadron.gateway.records.TestStream.values;
+import static io.hadron.gateway.records.TestStream.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -106,7 +106,7 @@ class ReadTest {
         stream.apply("partitions: 2").add(1, "d");
         stream.node().client().admin().trim(stream.name(), 0, kept);
         Reply page = stream.get(next);
-        assertThat(values(page)).containsExactly("c", "d");
+        assertThat(valuesOf(page)).containsExactly("c", "d");
         assertThat(page.header("Hadron-Expired")).isEqualTo("1");
         assertThat(
                         stream.node()

@@ -1,7 +1,7 @@
 package io.hadron.gateway.records;
 
 import static io.hadron.gateway.records.TestStream.event;
-import static io.hadron.gateway.records.TestStream.values;
+import static io.hadron.gateway.records.TestStream.valuesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
@@ -71,15 +72,15 @@ class RecordLimitsTest {
     void eightMibPassAndLargerRecordsAreRefusedInTheirPlace() throws IOException {
         TestStream stream = TestStream.of("maxRecordSize: 20MiB");
         stream.lines("", "{\"value\":\"" + "x".repeat(8 * MIB - 12) + "\"}").ok();
-        assertThat(values(stream.get("")).getFirst()).hasSize(8 * MIB - 12);
+        assertThat(valuesOf(stream.get("")).getFirst()).hasSize(8 * MIB - 12);
         String from = "from=" + stream.add(0, "before");
         stream.add(0, "x".repeat(13 * MIB));
         stream.add(List.of(event(0, "x".repeat(13 * MIB))), PACKED);
         stream.add(0, "after");
         Reply first = stream.get(from);
-        assertThat(values(first)).containsExactly("before");
+        assertThat(valuesOf(first)).containsExactly("before");
         stream.get("cursor=" + first.header("Hadron-Cursor")).error(413);
-        assertThat(values(stream.get("last=2"))).containsExactly("after");
+        assertThat(valuesOf(stream.get("last=2"))).containsExactly("after");
         assertThat(stream.all(from + "&preview=9"))
                 .containsExactly("before", "null", "null", "after");
         try (Http.Events events = stream.node().http().events(stream.path(from + "&preview=9"))) {
@@ -145,7 +146,8 @@ class RecordLimitsTest {
         List<Socket> sockets = new ArrayList<>();
         try {
             while (sockets.size() < 880) {
-                Socket socket = new Socket("127.0.0.1", stream.node().adminPort());
+                Socket socket =
+                        new Socket(InetAddress.getLoopbackAddress(), stream.node().adminPort());
                 sockets.add(socket);
                 socket.setSoTimeout(120_000);
                 socket.getOutputStream()

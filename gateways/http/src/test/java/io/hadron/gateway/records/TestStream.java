@@ -75,16 +75,16 @@ record TestStream(TestNode node, String namespace) {
         }
     }
 
-    static List<String> values(Reply reply) {
+    static List<String> valuesOf(Reply reply) {
         return reply.ok().valueStream().map(record -> record.path("value").asText()).toList();
     }
 
     /** Follows the cursors from a page to the end, and returns all values, oldest first. */
     List<String> all(String query, Reply first) {
-        List<String> all = new ArrayList<>(values(first));
+        List<String> all = new ArrayList<>(valuesOf(first));
         for (Reply page = first; !page.header("Hadron-Cursor").isEmpty(); ) {
             page = get(query + "&cursor=" + page.header("Hadron-Cursor"));
-            all.addAll(query.contains("last=") ? 0 : all.size(), values(page));
+            all.addAll(query.contains("last=") ? 0 : all.size(), valuesOf(page));
         }
         return all;
     }
