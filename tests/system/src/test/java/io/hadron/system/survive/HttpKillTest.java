@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -48,6 +49,7 @@ class HttpKillTest {
 
     private final Set<String> unknown = ConcurrentHashMap.newKeySet();
     private final Set<String> returned = ConcurrentHashMap.newKeySet();
+    private final long startNanos = System.nanoTime();
     private volatile boolean done;
 
     @Test
@@ -74,6 +76,7 @@ class HttpKillTest {
             for (int node = 1; node <= 3; node++) {
                 ports.put(node, cluster.node(node).adminPort());
             }
+            reached("published");
             int victim = RealCluster.leader(client, "orders", 0);
             int survivor = victim % 3 + 1;
             JsonNode orphan = post(victim, RECEIVE + "&wait=60s", "");
@@ -88,10 +91,14 @@ class HttpKillTest {
                         .pollInterval(Duration.ofMillis(2))
                         .until(() -> confirmed.size() > MESSAGES / 3);
                 cluster.node(victim).kill();
+                reached("killed");
                 counts.put("OK before the kill", confirmed.size());
                 await().atMost(PATIENCE).until(() -> isStale(survivor, orphan));
+                reached("its ticket is stale");
                 await().atMost(PATIENCE).until(() -> unaccounted() == 0);
+                reached("all settled");
                 ports.put(victim, cluster.node(victim).start().adminPort());
+                reached("restarted");
                 await().atMost(PATIENCE)
                         .until(() -> isStale(victim, orphan) && isStale(survivor, orphan));
                 await().atMost(PATIENCE)
@@ -111,9 +118,14 @@ class HttpKillTest {
                                 + " returned after OK; "
                                 + new TreeMap<>(counts));
             }
+            reached("no lag");
             assertThat(returned).isEmpty();
             assertThat(confirmed).containsKey(orphan.at("/0/value").asText());
         }
+    }
+
+    private void reached(String step) {
+        System.out.println((System.nanoTime() - startNanos) / 1_000_000 + " ms: " + step);
     }
 
     /** Counts the messages for which no ack was confirmed or left in doubt. */
@@ -197,7 +209,7 @@ class HttpKillTest {
                             HttpResponse.BodyHandlers.ofString());
             assertThat(response.statusCode()).as(response.body()).isIn(200, 503);
             return response.statusCode() == 200 ? Json.parse(response.body()) : Json.array();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException | HttpTimeoutException e) {
             throw new IllegalStateException(e);
         }
     }
