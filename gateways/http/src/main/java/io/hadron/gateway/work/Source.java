@@ -40,7 +40,10 @@ record Source<T>(
                         client.subscription(streamOf(client, group))
                                 .group(group.name())
                                 .puller(memory),
-                offer -> new RecordJson(false).of(offer.content()).put("attempt", offer.attempt()));
+                offer ->
+                        RecordJson.forWriting(false)
+                                .of(offer.content())
+                                .put("attempt", offer.attempt()));
     }
 
     /** Reads the document: the group's status would wait for the leaders of all partitions. */
