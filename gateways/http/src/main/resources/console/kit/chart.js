@@ -91,7 +91,7 @@ function options(figure, format, utc) {
       { ...axis, size: 24, space: 80, grid: { show: false }, values: (_chart, ticks) => timeLabels(ticks) },
       {
         ...axis,
-        size: 56,
+        size: 64,
         grid: { stroke: borderTopColor, width: 1 },
         splits: (_chart, _axis, _min, max) => [0, max / 2, max],
         values: (_chart, ticks) => ticks.map((tick) => format(tick)),
@@ -125,7 +125,8 @@ function roundUp(max, base) {
   if (!(max > 2)) return 2;
   const unit = base ** Math.floor(Math.log(max) / Math.log(base));
   const power = unit * 10 ** Math.floor(Math.log10(max / unit));
-  return Math.ceil(max / power / 2) * 2 * power;
+  const step = power >= 10 && max < 3 * power ? 0.4 * power : 2 * power;
+  return Math.ceil(max / step) * step;
 }
 
 /** @param {number[]} ticks */

@@ -1,3 +1,4 @@
+import { useMemo } from 'preact/hooks';
 import { Chart } from './chart.js';
 import { Segments } from './controls.js';
 import { sentence } from './format.js';
@@ -13,10 +14,11 @@ import { visible } from './text.js';
  */
 
 // A long range has long steps, so it changes less often.
-const POLL_MS = new Map([['5m', 2000], ['15m', 2000], ['1h', 10_000], ['6h', 60_000], ['24h', 60_000]]);
+const POLL_MS = new Map([['auto', 2000], ['15m', 2000], ['1h', 10_000], ['6h', 60_000], ['24h', 60_000]]);
+const SHORTEST_MS = 60_000;
 
 function useRange() {
-  return useParam('range', '15m');
+  return useParam('range', 'auto');
 }
 
 function forbidden() {
@@ -28,13 +30,30 @@ function forbidden() {
  * @returns {Loaded<Series>}
  */
 export function useSeries(object) {
-  const [from] = useRange();
-  return usePoll(forbidden() ? null : '/series', { from, object }, { everyMs: POLL_MS.get(from) ?? 60_000 });
+  const [range] = useRange();
+  const query = { object, from: range === 'auto' ? '15m' : range };
+  const loaded = usePoll(forbidden() ? null : '/series', query, { everyMs: POLL_MS.get(range) ?? 60_000 });
+  return useMemo(() => range === 'auto' && loaded.data ? { ...loaded, data: fit(loaded.data) } : loaded, [loaded, range]);
+}
+
+/**
+ * Drops the time before the first figure, so that a young cluster fills its charts too.
+ * @param {Series} whole
+ * @returns {Series}
+ */
+function fit({ time, series }) {
+  const lines = Object.entries(series);
+  const latestStart = time[time.length - 1] - SHORTEST_MS;
+  const start = time.findIndex((at, index) => at >= latestStart || lines.some(([, line]) => line?.[index] !== null));
+  return {
+    time: time.slice(start),
+    series: Object.fromEntries(lines.map(([name, line]) => [name, line?.slice(start)])),
+  };
 }
 
 export function RangeSwitch() {
   const [range, setRange] = useRange();
-  const options = [...POLL_MS.keys()].map((value) => ({ value, label: value }));
+  const options = [...POLL_MS.keys()].map((value) => ({ value, label: sentence(value) }));
   return html`<${Segments} label="Time range" value=${range} options=${options} onChange=${setRange} />`;
 }
 

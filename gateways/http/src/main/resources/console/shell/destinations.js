@@ -23,7 +23,7 @@ export function destinations(text, objects) {
     ? best(owner, objects.filter(({ kind }) => kind === 'Stream' || kind === 'Pipeline'), fullName)
       .map((object) => placeIn(object, place))
     : best(text, [...pages, ...best(text, objects, fullName).map(pageOf)], ({ title }) => title);
-  return [...matches, { title: `Find the key ${text}`, kind: 'Messages and instances', href: keyHref(text) }];
+  return [...matches, { title: `Find the key “${text}”`, kind: 'Messages and instances', href: keyHref(text) }];
 }
 
 /** @param {Destination} destination */

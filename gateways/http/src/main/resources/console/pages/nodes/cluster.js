@@ -1,4 +1,3 @@
-import { plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { usePoll } from '../../kit/poll.js';
 import { missingRight, need } from '../../kit/rights.js';
@@ -26,8 +25,10 @@ export function isUp(node) {
 }
 
 /** @param {Cluster} cluster */
-export function nodesUp({ nodes }) {
-  return `${nodes.filter(isUp).length} of ${plural(nodes.length, 'node')} up`;
+export function nodesSummary({ nodes }) {
+  const down = nodes.filter((node) => !isUp(node)).map(({ id }) => id);
+  if (down.length === 0) return nodes.length === 1 ? 'The only node is up' : `All ${nodes.length} nodes are up`;
+  return down.length === 1 ? `Node ${down[0]} is down` : `Nodes ${down.join(', ')} are down`;
 }
 
 /** @param {{node: Node}} props */

@@ -8,7 +8,7 @@ import { State } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
 import { Rebalance } from './actions.js';
-import { isUp, NodeState, useCluster } from './cluster.js';
+import { isUp, nodesSummary, NodeState, useCluster } from './cluster.js';
 import { DrainProgress, useDrainTotals } from './drain.js';
 import { NodeDrawer } from './node.js';
 
@@ -52,8 +52,7 @@ export default function Nodes() {
   const drainOf = (/** @type {Node} */ node) => node.mode === 'draining' && html`
     <${DrainProgress} key=${node.id} node=${node} nodes=${nodes} total=${totals.get(node.id)} />`;
   return html`
-    <${Page} title="Nodes" actions=${html`<${Rebalance} />`}
-      subtitle="Cluster ${cluster?.clusterId ?? UNKNOWN} · feature level ${count(cluster?.featureLevel)}">
+    <${Page} title="Nodes" actions=${html`<${Rebalance} />`} subtitle=${cluster ? nodesSummary(cluster) : UNKNOWN}>
       <${ClusterFigures} ...${cluster} />
       ${nodes.filter((node) => node !== open).map(drainOf)}
       <${Table} label="Nodes" columns=${NODE_COLUMNS} rows=${cluster?.nodes} error=${error} selected=${selected}
@@ -63,6 +62,7 @@ export default function Nodes() {
           <${Table} label="Troubles" columns=${TROUBLE_COLUMNS} rows=${groups.troubles}
             rowKey=${(/** @type {Trouble} */ { group }) => group} />
         <//>`}
+      ${cluster && html`<p class="label">Cluster ${cluster.clusterId} · feature level ${cluster.featureLevel}</p>`}
       ${open && html`<${NodeDrawer} node=${open} nodes=${nodes} onClose=${() => select(null)}>${drainOf(open)}<//>`}
     <//>`;
 }

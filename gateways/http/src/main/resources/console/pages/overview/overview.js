@@ -6,9 +6,10 @@ import { html } from '../../kit/html.js';
 import { Icon } from '../../kit/icon.js';
 import { Page } from '../../kit/page.js';
 import { useParam } from '../../kit/router.js';
-import { TONE_ICONS } from '../../kit/state.js';
+import { State, TONE_ICONS } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
-import { nodesUp, useCluster } from '../nodes/cluster.js';
+import { sectionOf } from '../../shell/routes.js';
+import { nodesSummary, useCluster } from '../nodes/cluster.js';
 import { Traffic } from './traffic.js';
 import { useFirstMessages, Welcome } from './welcome.js';
 
@@ -22,7 +23,7 @@ export default function Overview() {
   const firstMessages = useFirstMessages(cluster);
   const { text, tone } = verdict(findings, Boolean(error));
   const title = html`<span class="verdict row ${tone}"><${Icon} name=${TONE_ICONS[tone]} />${text}</span>`;
-  const subtitle = [cluster && nodesUp(cluster), ...notes].filter(Boolean).join(' · ');
+  const subtitle = [cluster && nodesSummary(cluster), ...notes].filter(Boolean).join(' · ');
   return html`
     <${Page} title=${title} subtitle=${html`<p class="verdict-note live"><${Text} value=${subtitle} /></p>`}>
       <${Failure} error=${error?.status !== 0 && error} />
@@ -64,13 +65,24 @@ function FindingRow({ finding, worst }) {
   const remedy = remedyOf(finding);
   return html`
     <li>
-      <span class="tile ${tone}" role="img" aria-label=${finding.severity} title=${finding.severity}>
-        <${Icon} name=${TONE_ICONS[tone]} />
-      </span>
+      <span class="tile ${tone}"><${Icon} name=${sectionOf(remedy.href)?.icon} /></span>
       <div class="grow">
-        <p class="finding-text"><${Text} value=${finding.text} /></p>
+        <p class="finding-text"><${FindingText} finding=${finding} /></p>
         <p class="muted"><${Text} value=${finding.advice} /></p>
       </div>
+      ${tone === 'bad' && html`<${State} tone="bad">Critical<//>`}
       <${Button} kind=${worst ? 'primary' : undefined} href=${remedy.href}>${remedy.label}<//>
     </li>`;
+}
+
+/**
+ * Sets the names apart: "the stage charge of" is hard to read otherwise.
+ * @param {{finding: Finding}} props
+ */
+function FindingText({ finding: { text, object, stage } }) {
+  const name = object.slice(object.indexOf('/') + 1);
+  return text.split(' ').map((word, index, words) => {
+    const named = word === name || (word === stage && words[index - 1] === 'stage');
+    return html`${index > 0 && ' '}<${named ? 'b' : 'span'}><${Text} value=${word} /><//>`;
+  });
 }

@@ -23,7 +23,8 @@ export function Traffic() {
         <${Figure} label="Records in" value=${compact(now('recordsIn'))} unit="/s" href=${href('/streams')} />
         <${Figure} label="Records out" value=${compact(now('recordsOut'))} unit="/s" href=${href('/groups')} />
         <${Figure} label="Publish p99" value=${latency} unit=${latencyUnit} />
-        <${Figure} label="Lag" value=${compact(now('lag'))} unit="records" href=${href('/groups')} />
+        <${Figure} label="Lag" value=${compact(now('lag'))} unit=${now('lag') === 1 ? 'record' : 'records'}
+          href=${href('/groups')} />
         <${Figure} label="Disk · ${bytes(now('diskFreeBytes'))} free" value=${disk} unit=${diskUnit}
           href=${href('/nodes')} />
       <//>
