@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ final class Site {
     private static final String FOLDER = "console/";
     private static final String INDEX = "index.html";
     private static final String IMPORT_MAP = "<script type=\"importmap\">";
+    private static final Pattern JS_DOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
 
     /** The build unpacks the fonts and the sprite to this folder. */
     private static final String UNPACKED = "console-assets/";
@@ -39,7 +41,7 @@ final class Site {
         Icons icons = new Icons();
         for (String name : names) {
             if (name.endsWith(".js") || name.endsWith(".svg")) {
-                String text = Resources.text(FOLDER + name);
+                String text = withoutJsDoc(Resources.text(FOLDER + name));
                 icons.collect(text);
                 add(name, text);
             }
@@ -60,10 +62,7 @@ final class Site {
         add("lib/preact.js", Resources.webJar("preact", "dist/preact.module.js"));
         add("lib/hooks.js", Resources.webJar("preact", "hooks/dist/hooks.module.js"));
         add("lib/htm.js", Resources.mvnpm("htm", "dist/htm.module.js"));
-        // uPlot's own module is not minified, and nearly three times as large.
-        add(
-                "lib/uplot.js",
-                Resources.webJar("uplot", "dist/uPlot.iife.min.js") + "\nexport default uPlot;\n");
+        add("lib/uplot.js", uPlot());
         policy = policyOf(page);
     }
 
@@ -78,6 +77,22 @@ final class Site {
 
     private void add(String name, String text) throws IOException {
         files.put(name, new StaticFile(name, text.getBytes(UTF_8)));
+    }
+
+    /** Types are a tenth of the download. Line numbers stay, for stack traces. */
+    private static String withoutJsDoc(String script) {
+        return JS_DOC.matcher(script)
+                .replaceAll(comment -> "\n".repeat((int) comment.group().lines().count() - 1));
+    }
+
+    /**
+     * Makes a module of uPlot's minified script; its own module is nearly three times as large.
+     * uPlot fails to load if the browser's language is malformed, as {@code en-US@posix} is.
+     */
+    private static String uPlot() throws IOException {
+        return "const navigator = { language: 'en-US' };\n"
+                + Resources.webJar("uplot", "dist/uPlot.iife.min.js")
+                + "\nexport default uPlot;\n";
     }
 
     private static String styleSheet(List<String> names) throws IOException {
