@@ -69,7 +69,12 @@ export function inNamespace(chosen, namespace) {
  */
 export function objectHref(kind, name, query) {
   const list = LISTS.get(kind);
-  if (list) return href(`/${list}/${name.split('/').map(encodeURIComponent).join('/')}`, query);
+  if (list) {
+    const parts = name.split('/');
+    // A link into another namespace takes the sidebar's switch along.
+    const ns = address.value.params.get('ns') && parts[0];
+    return href(`/${list}/${parts.map(encodeURIComponent).join('/')}`, { ns, ...query });
+  }
   switch (kind) {
     case 'Cluster': return href('/nodes', query);
     case 'Node': return href('/nodes', { node: name, ...query });

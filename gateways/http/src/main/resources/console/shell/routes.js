@@ -37,13 +37,17 @@ const PAGES = {
   '/access': () => import('../pages/access/access.js'),
 };
 
+// The names `.` and `..` are reserved, and a namespace that starts with `-` would read as a flag.
+const DOTS_OR_FLAG = /\/\.\.?(\/|$)|^\/\w+\/-/;
+
 /**
  * Only plain names match, so a forged link cannot smuggle anything into a request or a copied command.
  * @param {string} path
  */
 export function findPage(path) {
+  if (DOTS_OR_FLAG.test(path)) return undefined;
   for (const [pattern, load] of Object.entries(PAGES)) {
-    const match = new RegExp(`^${pattern.replace(/:(\w+)/g, '(?<$1>\\w[\\w.-]*)')}/?$`).exec(path);
+    const match = new RegExp(`^${pattern.replace(/:(\w+)/g, '(?<$1>[\\w.-]+)')}/?$`).exec(path);
     if (match) return { load, props: { ...match.groups } };
   }
   return undefined;
