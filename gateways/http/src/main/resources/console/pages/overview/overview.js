@@ -21,7 +21,7 @@ export default function Overview() {
   const { findings, notes, error } = useFindings();
   const cluster = useCluster().data;
   const firstMessages = useFirstMessages(cluster);
-  const { text, tone } = verdict(findings, Boolean(error));
+  const { text, tone } = verdict(findings, Boolean(error), notes.length > 0);
   const title = html`<span class="verdict row ${tone}"><${Icon} name=${TONE_ICONS[tone]} />${text}</span>`;
   const subtitle = [cluster && nodesSummary(cluster), ...notes].filter(Boolean).join(' · ');
   return html`
@@ -36,12 +36,15 @@ export default function Overview() {
 /**
  * @param {Finding[] | undefined} findings
  * @param {boolean} failed old findings say nothing about the present
+ * @param {boolean} partial the caller's rights exclude some checks
  * @returns {{text: string, tone: import('../../kit/state.js').Tone}}
  */
-function verdict(findings, failed) {
+function verdict(findings, failed, partial) {
   if (failed) return { text: 'The cluster cannot be checked', tone: 'bad' };
   if (!findings) return { text: 'Checking the cluster…', tone: 'neutral' };
-  if (findings.length === 0) return { text: 'Everything is flowing', tone: 'good' };
+  if (findings.length === 0) {
+    return { text: partial ? 'Everything that you may see is flowing' : 'Everything is flowing', tone: 'good' };
+  }
   return { text: `${plural(findings.length, 'thing needs', 'things need')} attention`, tone: toneOf(findings[0]) };
 }
 

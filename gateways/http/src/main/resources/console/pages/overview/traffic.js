@@ -1,4 +1,5 @@
 import { newest } from '../../kit/chart.js';
+import { Button } from '../../kit/controls.js';
 import { Empty } from '../../kit/empty.js';
 import { bytes, compact, duration } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
@@ -12,10 +13,14 @@ const IN_AND_OUT = [{ name: 'recordsIn', label: 'In' }, { name: 'recordsOut', la
 export function Traffic() {
   const series = useSeries();
   const forbidden = missingRight([need('cluster: view')]);
-  if (forbidden) return html`<${Empty} icon="lock" text="The cluster's figures are hidden. ${forbidden}" />`;
+  if (forbidden) {
+    return html`
+      <${Empty} icon="lock" text="The cluster's figures are hidden. ${forbidden}"
+        action=${html`<${Button} href=${href('/streams')}>Show your streams<//>`} />`;
+  }
 
   const now = (/** @type {string} */ name) => newest(series.data?.series[name]);
-  const [disk, diskUnit] = bytes(now('diskBytes')).split(' ');
+  const [disk, diskUnit] = bytes(now('diskFreeBytes')).split(' ');
   const [latency, latencyUnit] = duration(now('p99Ms')).split(/(?<=^[\d.]+)(?=m?s$)/);
   return html`
     <${Section} title="Whole cluster" actions=${html`<${RangeSwitch} />`}>
@@ -25,8 +30,7 @@ export function Traffic() {
         <${Figure} label="Publish p99" value=${latency} unit=${latencyUnit} />
         <${Figure} label="Lag" value=${compact(now('lag'))} unit=${now('lag') === 1 ? 'record' : 'records'}
           href=${href('/groups')} />
-        <${Figure} label="Disk · ${bytes(now('diskFreeBytes'))} free" value=${disk} unit=${diskUnit}
-          href=${href('/nodes')} />
+        <${Figure} label="Disk free" value=${disk} unit=${diskUnit} href=${href('/nodes')} />
       <//>
     <//>
     <div class="traffic-charts"><${TrafficCharts} of=${series} /></div>`;

@@ -14,6 +14,7 @@ import { Time } from '../../kit/time.js';
 import { toastError } from '../../kit/toast.js';
 
 /** @typedef {{stream: string, partition: number, offset: number, timestamp: number, value: string | null}} Message */
+/** @typedef {{namespace: string, name: string, status: {partitions?: {committedEnd: number}[]}}} Stream */
 
 const SHOWN = 4;
 
@@ -31,19 +32,31 @@ const REQUEST = { method: 'POST', path: '/streams/default/orders/records', query
 export function useFirstMessages(cluster) {
   const wasEmpty = useRef(/** @type {boolean | undefined} */ (undefined));
   const eligible = cluster && cluster.groups.total <= MAX_CONTROL_GROUPS && !missingRight([need('cluster: admin')]);
+  const seen = useRef({ ends: '', messages: /** @type {Message[]} */ ([]) });
   return useLoad(async (signal) => {
     if (!eligible || wasEmpty.current === false) return undefined;
-    const messages = await newestMessages(signal);
-    wasEmpty.current ??= messages?.length === 0;
-    return wasEmpty.current ? messages : undefined;
+    const streams = await fewStreams(signal);
+    const ends = streams?.flatMap(({ status }) => status.partitions ?? []).map((one) => one.committedEnd);
+    wasEmpty.current ??= ends?.every((end) => end === 0) ?? false;
+    if (!streams || !wasEmpty.current) return undefined;
+    // Reads count as records out, so the page reads only after a change.
+    if (String(ends) !== seen.current.ends) {
+      seen.current = { ends: String(ends), messages: await newestMessages(streams, signal) };
+    }
+    return seen.current.messages;
   }, [eligible]).data;
 }
 
-/** @param {AbortSignal} signal */
-async function newestMessages(signal) {
-  /** @type {{namespace: string, name: string}[]} */
-  const streams = await get('/streams', {}, signal);
-  if (streams.length > MAX_STREAMS) return undefined;
+/** @param {AbortSignal} signal @returns {Promise<Stream[] | undefined>} */
+async function fewStreams(signal) {
+  /** @type {Stream[]} */
+  const listed = await get('/streams', {}, signal);
+  if (listed.length > MAX_STREAMS) return undefined;
+  return Promise.all(listed.map(({ namespace, name }) => get(path`/objects/Stream/${namespace}/${name}`, {}, signal)));
+}
+
+/** @param {Stream[]} streams @param {AbortSignal} signal */
+async function newestMessages(streams, signal) {
   /** @type {Message[][]} */
   const messages = await Promise.all(streams.map(({ namespace, name }) =>
     get(path`/streams/${namespace}/${name}/records`, { last: SHOWN, preview: 256 }, signal)));

@@ -52,6 +52,7 @@ class LoginTest extends BrowserTest {
         page.getByLabel("Token").fill(" " + access.createToken("till", List.of("till")).secret());
         page.keyboard().press("Enter");
         assertThat(page.locator("main")).containsText("Needs the right cluster: view");
+        assertThat(page.locator("h1")).hasText("Everything that you may see is flowing");
         assertThat(Look.flaws(page, "few rights")).isEmpty();
 
         allowStatus(401);
