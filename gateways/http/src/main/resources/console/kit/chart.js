@@ -12,6 +12,8 @@ import { formatTime, useZone } from './time.js';
  */
 
 const DAY_MS = 86_400_000;
+const AXIS_PX = 64;
+const HALF_LABEL_PX = 28;
 const FONT = '11px Inter, sans-serif';
 
 /**
@@ -88,10 +90,10 @@ function options(figure, format, utc) {
     cursor: { y: false, sync: { key: 'page' }, drag: { x: false, y: false }, points: { size: 6 } },
     scales: { y: { range: (_chart, _min, max) => [0, roundUp(max, format === bytes ? 1024 : 1000)] } },
     axes: [
-      { ...axis, size: 24, space: 80, grid: { show: false }, values: (_chart, ticks) => timeLabels(ticks) },
+      { ...axis, size: 24, space: 80, grid: { show: false }, values: timeLabels },
       {
         ...axis,
-        size: 64,
+        size: AXIS_PX,
         grid: { stroke: borderTopColor, width: 1 },
         splits: (_chart, _axis, _min, max) => [0, max / 2, max],
         values: (_chart, ticks) => ticks.map((tick) => format(tick)),
@@ -129,10 +131,11 @@ function roundUp(max, base) {
   return Math.ceil(max / step) * step;
 }
 
-/** @param {number[]} ticks */
-function timeLabels(ticks) {
+/** @param {uPlot} chart @param {number[]} ticks */
+function timeLabels(chart, ticks) {
   const step = ticks[1] - ticks[0];
   return ticks.map((tick) => {
+    if (chart.valToPos(tick, 'x') > chart.width - AXIS_PX - HALF_LABEL_PX) return '';
     const [day, clock] = formatTime(tick).split(' ');
     if (step < 60_000) return clock;
     return step >= DAY_MS || clock === '00:00:00' ? day.slice(5) : clock.slice(0, 5);

@@ -1,8 +1,9 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { Button } from './controls.js';
 import { html } from './html.js';
 import { useReport } from './notes.js';
-import { href, objectHref, useNamespace } from './router.js';
+import { address, href, objectHref, useNamespace } from './router.js';
 import { Notice } from './state.js';
 import { Text } from './text.js';
 
@@ -69,8 +70,13 @@ export function remedyOf({ kind, object, stage }) {
 /** @param {{object: string}} props such as `Stream/shop/orders` */
 export function Findings({ object }) {
   const { findings = [] } = useFindings();
-  return findings.filter((finding) => finding.object === object).map((finding) => html`
-    <${Notice} tone=${toneOf(finding)} title=${html`<${Text} value=${finding.text} />`}>
-      <${Text} value=${finding.advice} />
-    <//>`);
+  return findings.filter((finding) => finding.object === object).map((finding) => {
+    const remedy = remedyOf(finding);
+    const elsewhere = remedy.href.split('?')[0] !== `#${address.value.path}`;
+    return html`
+      <${Notice} tone=${toneOf(finding)} title=${html`<${Text} value=${finding.text} />`}
+        action=${elsewhere && html`<${Button} href=${remedy.href}>${remedy.label}<//>`}>
+        <${Text} value=${finding.advice} />
+      <//>`;
+  });
 }

@@ -34,7 +34,7 @@ const MESSAGE_COLUMNS = [
   { title: 'Stream', width: 200, cell: ({ stream }) => stream },
   { title: 'Message', width: 96, mono: true, cell: ({ partition, offset }) => `${partition}/${offset}` },
   { title: 'Value', mono: true, cell: ({ value }) => html`<${Text} value=${value} />` },
-  { title: 'Time', width: 168, cell: ({ timestamp }) => html`<${Time} value=${timestamp} />` },
+  { title: 'Time', width: 168, optional: true, cell: ({ timestamp }) => html`<${Time} value=${timestamp} />` },
 ];
 
 /** @type {Column<Result>[]} */
@@ -61,7 +61,7 @@ export default function Find() {
         <${Search} value=${typed} onChange=${setTyped} placeholder="Key" />
         <${Button} type="submit" kind="primary">Find<//>
         <span class="grow label numeric">
-          ${key && `Searched ${count(results.length)} of ${count(total)} pipelines and streams`}
+          ${key && `Searched ${count(results.length)} of ${count(total)} objects`}
         </span>
         ${key && !ended && html`
           <${Progress} label="Search" value=${total && results.length / total} />

@@ -12,7 +12,7 @@ import { isUp, nodesSummary, NodeState, useCluster } from './cluster.js';
 import { DrainProgress, useDrainTotals } from './drain.js';
 import { NodeDrawer } from './node.js';
 
-/** @import { Cluster, Node, Trouble } from './cluster.js' */
+/** @import { Cluster, Groups, Node, Trouble } from './cluster.js' */
 
 /** @type {import('../../kit/table.js').Column<Node>[]} */
 const NODE_COLUMNS = [
@@ -33,7 +33,8 @@ const TROUBLE_COLUMNS = [
   {
     title: 'State',
     width: 168,
-    cell: ({ state }) => html`<${State} tone=${state === 'under-replicated' ? 'warning' : 'bad'}>${state}<//>`,
+    cell: ({ state }) => html`
+      <${State} tone=${state === 'under-replicated' ? 'warning' : 'bad'}>${sentence(state)}<//>`,
   },
   { title: 'Leader', width: 96, optional: true, cell: ({ leader }) => leader || UNKNOWN },
   { title: 'On nodes', width: 112, cell: ({ replicas }) => replicas.join(', ') },
@@ -58,13 +59,19 @@ export default function Nodes() {
       <${Table} label="Nodes" columns=${NODE_COLUMNS} rows=${cluster?.nodes} error=${error} selected=${selected}
         rowKey=${(/** @type {Node} */ { id }) => id} onOpen=${(/** @type {Node} */ { id }) => select(id)} />
       ${groups && groups.troubles.length > 0 && html`
-        <${Section} title="The first control groups in trouble">
+        <${Section} title="Control groups in trouble" actions=${html`<${CutNote} ...${groups} />`}>
           <${Table} label="Troubles" columns=${TROUBLE_COLUMNS} rows=${groups.troubles}
             rowKey=${(/** @type {Trouble} */ { group }) => group} />
         <//>`}
       ${cluster && html`<p class="label">Cluster ${cluster.clusterId} · feature level ${cluster.featureLevel}</p>`}
       ${open && html`<${NodeDrawer} node=${open} nodes=${nodes} onClose=${() => select(null)}>${drainOf(open)}<//>`}
     <//>`;
+}
+
+/** @param {Groups} props */
+function CutNote({ troubles, leaderless, underReplicated, unavailable }) {
+  const cut = troubles.length < Math.max(leaderless, underReplicated, unavailable);
+  return cut && html`<span class="label">The first ${count(troubles.length)}</span>`;
 }
 
 /** @param {Partial<Cluster>} props */
