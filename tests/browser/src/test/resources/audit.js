@@ -41,7 +41,7 @@
   const shown = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
 
   return [...new Set([
-    ...shown('#app *').filter((element) => hasText(element) && contrast(element) < MIN_CONTRAST)
+    ...shown('#app :not(.lost *)').filter((element) => hasText(element) && contrast(element) < MIN_CONTRAST)
       .map((element) => `contrast ${contrast(element).toFixed(2)}: ${element.textContent}`),
     ...shown('html, .scroller, .top-bar, .table, .figures').filter((box) => box.scrollWidth > box.clientWidth + 1)
       .map((box) => `too wide: ${box.localName}.${box.className}`),

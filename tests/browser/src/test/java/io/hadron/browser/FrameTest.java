@@ -2,11 +2,14 @@ package io.hadron.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.microsoft.playwright.options.AriaRole.BUTTON;
+import static com.microsoft.playwright.options.AriaRole.FIGURE;
 import static com.microsoft.playwright.options.AriaRole.TABLE;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Request;
+import com.microsoft.playwright.Response;
 import com.microsoft.playwright.Route;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -18,6 +21,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -45,6 +49,59 @@ class FrameTest extends BrowserTest {
                 .hasText(Pattern.compile("Waiting for the node|No answer"));
         page.clock().fastForward(10_000);
         assertThat(page.locator(".freshness")).containsText("No answer");
+    }
+
+    @Test
+    void aHiddenPageClosesItsEventStreamAndResumesWithoutAGap() {
+        node().apply("{kind: Namespace, metadata: {name: hidden}}");
+        String records = "/streams/hidden/.feed/records?create=true";
+        node().http("POST", records, "before");
+        Response events =
+                page.waitForResponse(
+                        response ->
+                                response.headers()
+                                        .getOrDefault("content-type", "")
+                                        .startsWith("text/event-stream"),
+                        () -> open("/streams/hidden/.feed?follow=true"));
+        node().http("POST", records, "watched");
+        assertThat(byRole(TABLE, "Messages")).containsText("watched");
+
+        List<Request> closed = new ArrayList<>();
+        page.onRequestFailed(closed::add);
+        setHidden(true);
+        page.waitForCondition(() -> closed.contains(events.request()));
+        node().http("POST", records, "meanwhile");
+        setHidden(false);
+
+        assertThat(page.locator("tbody tr"))
+                .containsText(new String[] {"meanwhile", "watched", "before"});
+        assertThat(page.locator("tbody tr")).hasCount(3);
+    }
+
+    @Test
+    void chartsShareTheCrosshairKeepGapsAndFollowTheZone() {
+        String series =
+                """
+                {"time": [3600000, 7200000, 10800000], "series": {"lag": [5, null, 7], "diskBytes": [1, 2, 3]}}\
+                """;
+        page.route(
+                "**/api/v1/series*",
+                route -> route.fulfill(new Route.FulfillOptions().setBody(series)));
+        page.addInitScript(
+                """
+                Object.defineProperty(navigator, 'language', {value: 'en-US@posix'});
+                window.labels = new Set();
+                CanvasRenderingContext2D.prototype.fillText = text => labels.add(text);\
+                """);
+        open("/nodes?node=1");
+        page.waitForFunction("() => labels.has('11:00') && !labels.has('02:00')");
+
+        byRole(FIGURE, "Lag").locator(".u-over").hover();
+        assertThat(byRole(FIGURE, "Lag").locator("b")).hasText("–");
+        assertThat(byRole(FIGURE, "Disk").locator("b")).hasText("2 B");
+
+        byRole(BUTTON, "UTC").click();
+        page.waitForFunction("() => labels.has('02:00')");
     }
 
     private void setHidden(boolean hidden) {

@@ -1,0 +1,50 @@
+package io.hadron.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.microsoft.playwright.options.AriaRole.BUTTON;
+import static com.microsoft.playwright.options.AriaRole.COMPLEMENTARY;
+import static com.microsoft.playwright.options.AriaRole.PROGRESSBAR;
+import static com.microsoft.playwright.options.AriaRole.TABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.launch.LocalPorts;
+import java.net.URI;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class NodesPageTest extends BrowserTest {
+    private static final String SECRET = "the secret of this test";
+
+    @Test
+    void aNodeIsDrainedWithProgressAndThenSeenDown() {
+        try (ConsoleNode first = member("first", "")) {
+            String address = URI.create(first.url()).getAuthority();
+            try (var _ = member("second", address)) {
+                first.http("PUT", "/streams/default/orders?partitions=2&replicas=2", "");
+                open(first, "/nodes?node=2");
+                byRole(BUTTON, "Drain").click();
+                page.locator("dialog [type=submit]").click();
+
+                // Two nodes leave no place for the replicas, so only the leaders move.
+                assertThat(page.getByRole(COMPLEMENTARY)).containsText("and 0 leaders left");
+                assertThat(byRole(PROGRESSBAR, "Drain of node 2"))
+                        .hasAttribute("aria-valuenow", Pattern.compile("^[1-9]\\d$"));
+                page.keyboard().press("Escape");
+            }
+            assertThat(page.locator("main")).containsText("Node 2 is down");
+            assertThat(byRole(TABLE, "Troubles")).containsText("default/orders/0");
+            assertThat(Look.flaws(page, "node down")).isEmpty();
+            page.close();
+        }
+    }
+
+    private static ConsoleNode member(String id, String join) {
+        return ConsoleNode.start(
+                Map.of(
+                        "HADRON_NODE_ID", id,
+                        "HADRON_CLUSTER_SECRET", SECRET,
+                        "HADRON_CLUSTER_JOIN", join,
+                        "HADRON_CONTROLLER_PORT", String.valueOf(LocalPorts.free())));
+    }
+}
