@@ -16,6 +16,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Instant;
@@ -85,7 +86,7 @@ class FrameTest extends BrowserTest {
                 {"time": [3600000, 7200000, 10800000], "series": {"lag": [5, null, 7], "diskBytes": [1, 2, 3]}}\
                 """;
         page.route(
-                "**/api/v1/series*",
+                Pattern.compile("/api/v1/series"),
                 route -> route.fulfill(new Route.FulfillOptions().setBody(series)));
         page.addInitScript(
                 """
@@ -175,7 +176,10 @@ class FrameTest extends BrowserTest {
     void theConsoleWorksBelowThePrefixOfAProxy() throws IOException {
         HttpServer proxy =
                 HttpServer.create(
-                        new InetSocketAddress("127.0.0.1", 0), 0, PREFIX, FrameTest::forward);
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        0,
+                        PREFIX,
+                        FrameTest::forward);
         proxy.start();
         try {
             String base = "http://127.0.0.1:" + proxy.getAddress().getPort() + PREFIX;
