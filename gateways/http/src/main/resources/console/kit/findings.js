@@ -9,7 +9,7 @@ import { Text } from './text.js';
 
 /**
  * @typedef {{severity: string, kind: string, object: string, text: string, advice: string,
- *   stage?: string}} Finding
+ *   stage?: string, stream?: string, partition?: number, offset?: number}} Finding
  * @typedef {{data?: {json: Finding[], notes: string[]}, error?: import('./api.js').ApiError}} Report
  */
 
@@ -49,11 +49,15 @@ export function toneOf({ severity }) {
  * Returns the page on which a finding can be understood and mended.
  * @param {Finding} finding
  */
-export function remedyOf({ kind, object, stage }) {
+export function remedyOf({ kind, object, stage, stream, partition, offset }) {
   const [type, ...parts] = object.split('/');
   const name = parts.join('/');
   if (type === 'Cluster') {
     return { label: LISTS.has(kind) ? 'Show all' : 'Show nodes', href: href(LISTS.get(kind) ?? '/nodes') };
+  }
+  if (kind === 'blocked-key' && stream) {
+    const message = `${partition}/${offset}`;
+    return { label: 'Show message', href: objectHref('Stream', stream, { message, why: true }) };
   }
   switch (kind) {
     case 'dead-letters':

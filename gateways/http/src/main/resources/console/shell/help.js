@@ -5,7 +5,7 @@ import { Dialog } from '../kit/overlay.js';
 import { Facts } from '../kit/page.js';
 
 const SHORTCUTS = [
-  [`${MOD} K`, 'Go to an object or to a message such as orders/0/42, or find a key'],
+  [`${MOD} K`, 'Go to an object or a message, or find a key'],
   ['/', 'Search on this page'],
   ['j k', 'Next and previous row'],
   ['Enter', 'Open the row'],

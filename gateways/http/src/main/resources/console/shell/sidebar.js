@@ -28,6 +28,7 @@ export function Sidebar({ path, onSignIn }) {
   useEffect(() => setUnfolded(false), [path]);
   useKey('Escape', () => setUnfolded(false), unfolded);
   return html`
+    ${unfolded && html`<div class="sidebar-backdrop" onClick=${() => setUnfolded(false)} />`}
     <div class=${classes('sidebar', !unfolded && 'sidebar-folded')}>
       <div class="sidebar-head">
         <a class="brand sidebar-wide" href=${href('/')}><img src="assets/logo.svg" alt="" />Hadron</a>

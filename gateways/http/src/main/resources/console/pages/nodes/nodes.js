@@ -53,7 +53,8 @@ export default function Nodes() {
   const drainOf = (/** @type {Node} */ node) => node.mode === 'draining' && html`
     <${DrainProgress} key=${node.id} node=${node} nodes=${nodes} total=${totals.get(node.id)} />`;
   return html`
-    <${Page} title="Nodes" actions=${html`<${Rebalance} />`} subtitle=${cluster ? nodesSummary(cluster) : UNKNOWN}>
+    <${Page} title="Nodes" actions=${html`<${Rebalance} />`}
+      subtitle=${cluster && !error ? nodesSummary(cluster) : UNKNOWN}>
       <${ClusterFigures} ...${cluster} />
       ${nodes.filter((node) => node !== open).map(drainOf)}
       <${Table} label="Nodes" columns=${NODE_COLUMNS} rows=${cluster?.nodes} error=${error} selected=${selected}

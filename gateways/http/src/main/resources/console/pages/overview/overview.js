@@ -1,3 +1,4 @@
+import { lostSince } from '../../kit/connection.js';
 import { Button } from '../../kit/controls.js';
 import { Failure, Skeleton } from '../../kit/empty.js';
 import { remedyOf, toneOf, useFindings } from '../../kit/findings.js';
@@ -7,6 +8,7 @@ import { Icon } from '../../kit/icon.js';
 import { Page } from '../../kit/page.js';
 import { useParam } from '../../kit/router.js';
 import { State, TONE_ICONS } from '../../kit/state.js';
+import { useStore } from '../../kit/store.js';
 import { Text } from '../../kit/text.js';
 import { sectionOf } from '../../shell/routes.js';
 import { nodesSummary, useCluster } from '../nodes/cluster.js';
@@ -21,11 +23,14 @@ export default function Overview() {
   const { findings, notes, error } = useFindings();
   const cluster = useCluster().data;
   const firstMessages = useFirstMessages(cluster);
-  const { text, tone } = verdict(findings, Boolean(error), notes.length > 0);
+  const lost = useStore(lostSince) !== null;
+  const { text, tone } = verdict(findings, lost || Boolean(error), notes.length > 0);
   const title = html`<span class="verdict row ${tone}"><${Icon} name=${TONE_ICONS[tone]} />${text}</span>`;
-  const subtitle = [cluster && nodesSummary(cluster), ...notes].filter(Boolean).join(' · ');
+  const subtitle = lost
+    ? 'This page keeps trying. Any other node serves the same console.'
+    : [cluster && nodesSummary(cluster), ...notes].filter(Boolean).join(' · ');
   return html`
-    <${Page} title=${title} subtitle=${html`<p class="verdict-note live"><${Text} value=${subtitle} /></p>`}>
+    <${Page} title=${title} subtitle=${html`<p class="verdict-note"><${Text} value=${subtitle} /></p>`}>
       <${Failure} error=${error?.status !== 0 && error} />
       ${findings ? html`<${FindingList} findings=${findings} />` : !error && html`<${Skeleton} rows=${2} />`}
       ${firstMessages && html`<${Welcome} messages=${firstMessages} />`}
