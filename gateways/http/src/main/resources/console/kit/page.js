@@ -3,7 +3,10 @@ import { classes, html } from './html.js';
 
 /** @import { Children } from './html.js' */
 
-/** @param {{title: Children, subtitle?: Children, state?: Children, actions?: Children, children: Children}} props */
+/**
+ * @param {{title: Children, subtitle?: Children, state?: Children, actions?: Children,
+ *   children: Children}} props
+ */
 export function Page({ title, subtitle, state, actions, children }) {
   return html`
     <div class="page">

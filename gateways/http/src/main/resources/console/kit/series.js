@@ -33,7 +33,8 @@ export function useSeries(object) {
   const [range] = useRange();
   const query = { object, from: range === 'auto' ? '15m' : range };
   const loaded = usePoll(forbidden() ? null : '/series', query, { everyMs: POLL_MS.get(range) ?? 60_000 });
-  return useMemo(() => range === 'auto' && loaded.data ? { ...loaded, data: fit(loaded.data) } : loaded, [loaded, range]);
+  const fitted = useMemo(() => loaded.data && fit(loaded.data), [loaded.data]);
+  return range === 'auto' ? { ...loaded, data: fitted } : loaded;
 }
 
 /**
@@ -44,7 +45,8 @@ export function useSeries(object) {
 function fit({ time, series }) {
   const lines = Object.entries(series);
   const latestStart = time[time.length - 1] - SHORTEST_MS;
-  const start = time.findIndex((at, index) => at >= latestStart || lines.some(([, line]) => line?.[index] !== null));
+  const start = time.findIndex((at, index) =>
+    at >= latestStart || lines.some(([, line]) => line?.[index] !== null));
   return {
     time: time.slice(start),
     series: Object.fromEntries(lines.map(([name, line]) => [name, line?.slice(start)])),

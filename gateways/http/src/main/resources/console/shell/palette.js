@@ -55,8 +55,9 @@ export function Palette({ onClose }) {
     <${Modal} class="dialog palette" aria-label="Go to" onClose=${onClose} onClick=${closeOnBackdrop}>
       <label class="palette-input row">
         ${loading ? html`<${Spinner} />` : html`<${Icon} name="search" />`}
-        <input class="grow" role="combobox" aria-label="Destination" aria-expanded="true" aria-controls="destinations"
-          aria-activedescendant="destination-${chosen}" placeholder="A key, a name, or a place such as orders/0/42"
+        <input class="grow" role="combobox" aria-label="Destination" aria-expanded="true"
+          aria-controls="destinations" aria-activedescendant="destination-${chosen}"
+          placeholder="A key, a name, or a place such as orders/0/42"
           autocomplete="off" spellcheck=${false} value=${text} onInput=${onInput} onKeyDown=${onKeyDown} />
         <kbd>Esc</kbd>
       </label>

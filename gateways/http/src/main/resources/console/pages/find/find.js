@@ -74,10 +74,12 @@ export default function Find() {
 
 /** @param {KeySearch & {wanted: string}} props */
 function Results({ wanted, results, total }) {
-  const rowsOf = (/** @type {string} */ kind) => results.flatMap(({ source, rows }) => source.kind === kind ? rows : []);
+  const rowsOf = (/** @type {string} */ kind) =>
+    results.flatMap(({ source, rows }) => source.kind === kind ? rows : []);
   const gaps = results.filter(({ gap }) => gap);
   if (results.length === total && results.every(({ rows, gap }) => rows.length === 0 && !gap)) {
-    return html`<${Empty} icon="search" text="Nothing has this key. A stream's own search also finds parts of values." />`;
+    return html`
+      <${Empty} icon="search" text="Nothing has this key. A stream's own search also finds parts of values." />`;
   }
   return html`
     <${Matches} title="Instances" columns=${INSTANCE_COLUMNS} rows=${rowsOf('Pipeline')}

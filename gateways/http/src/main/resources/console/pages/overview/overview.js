@@ -63,7 +63,9 @@ function FindingList({ findings }) {
         <${FindingRow} key=${[finding.kind, finding.object, finding.stage].join()} finding=${finding}
           worst=${index === 0} />`)}
       ${shown.length < findings.length && html`
-        <li><${Button} kind="ghost" small onClick=${() => setAll('true')}>Show all ${count(findings.length)}<//></li>`}
+        <li>
+          <${Button} kind="ghost" small onClick=${() => setAll('true')}>Show all ${count(findings.length)}<//>
+        </li>`}
     </ul>`;
 }
 

@@ -9,6 +9,7 @@ import { href } from '../../kit/router.js';
 import { RangeSwitch, SeriesChart, useSeries } from '../../kit/series.js';
 
 const IN_AND_OUT = [{ name: 'recordsIn', label: 'In' }, { name: 'recordsOut', label: 'Out' }];
+const LATENCY = [{ name: 'p99Ms', label: 'p99' }];
 
 export function Traffic() {
   const series = useSeries();
@@ -40,7 +41,7 @@ export function Traffic() {
 export function TrafficCharts(props) {
   return html`
     <${SeriesChart} title="Records a second" lines=${IN_AND_OUT} ...${props} />
-    <${SeriesChart} title="Publish latency" lines=${[{ name: 'p99Ms', label: 'p99' }]} format=${duration} ...${props} />
+    <${SeriesChart} title="Publish latency" lines=${LATENCY} format=${duration} ...${props} />
     <${SeriesChart} title="Lag" lines=${[{ name: 'lag', label: 'Records' }]} ...${props} />
     <${SeriesChart} title="Disk" lines=${[{ name: 'diskBytes', label: 'Used' }]} format=${bytes} ...${props} />`;
 }

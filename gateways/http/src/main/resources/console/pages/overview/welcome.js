@@ -13,8 +13,10 @@ import { Text } from '../../kit/text.js';
 import { Time } from '../../kit/time.js';
 import { toastError } from '../../kit/toast.js';
 
-/** @typedef {{stream: string, partition: number, offset: number, timestamp: number, value: string | null}} Message */
-/** @typedef {{namespace: string, name: string, status: {partitions?: {committedEnd: number}[]}}} Stream */
+/**
+ * @typedef {{stream: string, partition: number, offset: number, timestamp: number, value: string | null}} Message
+ * @typedef {{namespace: string, name: string, status: {partitions?: {committedEnd: number}[]}}} Stream
+ */
 
 const SHOWN = 4;
 
@@ -52,7 +54,8 @@ async function fewStreams(signal) {
   /** @type {Stream[]} */
   const listed = await get('/streams', {}, signal);
   if (listed.length > MAX_STREAMS) return undefined;
-  return Promise.all(listed.map(({ namespace, name }) => get(path`/objects/Stream/${namespace}/${name}`, {}, signal)));
+  return Promise.all(listed.map(({ namespace, name }) =>
+    get(path`/objects/Stream/${namespace}/${name}`, {}, signal)));
 }
 
 /** @param {Stream[]} streams @param {AbortSignal} signal */

@@ -38,7 +38,7 @@ class TourTest extends BrowserTest {
                     "/documents?object=Pipeline/tour/fulfil",
                     "/access");
 
-    @AutoClose private static ShopScene shop;
+    @AutoClose static ShopScene shop;
 
     @BeforeAll
     static void openShop() throws Exception {
