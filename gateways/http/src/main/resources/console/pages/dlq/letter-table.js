@@ -63,7 +63,7 @@ export function LetterTable({ rows, action, ...rest }) {
     KEY_COLUMN,
     { title: 'Reason', cell: ({ reason }) => html`<${ReasonText} reason=${reason} />` },
     { ...VALUE_COLUMN, optional: true },
-    { title: 'Time', numeric: true, width: 92, cell: ({ timestamp }) => html`<${Ago} value=${timestamp} />` },
+    { title: 'Time', numeric: true, optional: true, cell: (row) => html`<${Ago} value=${row.timestamp} />` },
     {
       title: html`<span class="sr-only">Action</span>`,
       numeric: true,

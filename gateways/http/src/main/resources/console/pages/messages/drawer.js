@@ -37,7 +37,7 @@ export function MessageDrawer({ stream, place, outTable }) {
       onClose=${() => setParams({ message: null, why: null })}
       actions=${html`<${Button} icon="link" kind="ghost" label="Copy the link" onClick=${() => copy(location.href)} />`}>
       <div class="row wrap">
-        <${Button} icon="circle-question-mark" aria-expanded=${Boolean(why)} onClick=${() => setWhy(why ? '' : 'true')}>
+        <${Button} icon="circle-help" aria-expanded=${Boolean(why)} onClick=${() => setWhy(why ? '' : 'true')}>
           Why is this not delivered?
         <//>
         <${GuardedButton} icon="send" needs=${[need('publish', stream), need('consume', stream)]}

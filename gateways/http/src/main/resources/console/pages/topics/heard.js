@@ -26,7 +26,8 @@ export class HeardMessages {
     while (this.#rows.length > MOST_ROWS || this.#size > MOST_CHARACTERS) {
       this.#size -= this.#rows.shift()?.size ?? 0;
     }
-    this.#timer ||= setTimeout(() => {
+    if (this.#timer) return;
+    this.#timer = setTimeout(() => {
       this.#timer = 0;
       this.state.set({ rows: this.#rows.toReversed(), total: this.#total, dropped: this.#dropped });
     }, DRAW_MS);
