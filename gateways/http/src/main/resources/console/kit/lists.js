@@ -34,13 +34,16 @@ export function useList(route, query) {
 }
 
 /**
+ * Filters by name, and sorts by namespace. The node has sorted the names of each namespace.
  * @template {Named} T
  * @param {T[]} objects
  * @param {string} search
  */
 export function matching(objects, search) {
   const text = search.trim().toLowerCase();
-  return objects.filter((object) => fullName(object).toLowerCase().includes(text));
+  return objects
+    .filter((object) => fullName(object).toLowerCase().includes(text))
+    .sort((a, b) => Number(a.namespace > b.namespace) - Number(a.namespace < b.namespace));
 }
 
 /** @param {{of: Named, href: string}} props */

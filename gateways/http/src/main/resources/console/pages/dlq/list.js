@@ -1,7 +1,8 @@
 import { Button, Search } from '../../kit/controls.js';
 import { Empty } from '../../kit/empty.js';
 import { html } from '../../kit/html.js';
-import { countColumn, fullName, matching, NameLink, NoSuchName, useList } from '../../kit/lists.js';
+import { countColumn, fullName, matching, NameLink, NoSuchName } from '../../kit/lists.js';
+import { Notes, useReport } from '../../kit/notes.js';
 import { Page, Toolbar } from '../../kit/page.js';
 import { href, objectHref, useNamespace, useParam } from '../../kit/router.js';
 import { State } from '../../kit/state.js';
@@ -33,14 +34,15 @@ const COLUMNS = [
 
 export default function DeadLetterList() {
   const [search, setSearch] = useParam('search');
-  const { data, error } = useList('/dlq', { namespace: useNamespace() });
+  const { data, error } = useReport('/dlq', { namespace: useNamespace() });
   const none = html`
     <${Empty} command="hadron get groups -o yaml" action=${html`<${Button} href=${href('/groups')}>Show groups<//>`}
       text=${html`No group or pipeline keeps dead letters. Add <code>deadLetter: STREAM</code> to its document.`} />`;
   return html`
     <${Page} title="Dead letters" subtitle="Messages that were rejected, or have failed too often">
       <${Toolbar}><${Search} value=${search} onChange=${setSearch} placeholder="Search groups and pipelines" /><//>
-      <${Table} label="Dead letters" columns=${COLUMNS} rows=${data && matching(data.map(ownerOf), search)}
+      <${Table} label="Dead letters" columns=${COLUMNS} rows=${data && matching(data.json.map(ownerOf), search)}
         error=${error} rowKey=${ownerWord} href=${lettersOf} empty=${search ? html`<${NoSuchName} />` : none} />
+      <${Notes} notes=${data?.notes} />
     <//>`;
 }

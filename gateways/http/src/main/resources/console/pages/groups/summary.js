@@ -48,7 +48,7 @@ export function joinCommand(stream, group, create = false) {
 
 /** @param {{lag: number | null, lagMs: number | null}} figures */
 export function lagTime({ lag, lagMs }) {
-  return duration(lag ? lagMs : null);
+  return lag === 0 ? '0s' : duration(lagMs);
 }
 
 /** @param {Group} group */

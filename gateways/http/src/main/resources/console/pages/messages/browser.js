@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { GuardedButton } from '../../kit/action.js';
 import { Button } from '../../kit/controls.js';
 import { Empty, Failure } from '../../kit/empty.js';
@@ -10,6 +10,7 @@ import { commandLine } from '../../kit/shell.js';
 import { Notice } from '../../kit/state.js';
 import { useStore } from '../../kit/store.js';
 import { Table } from '../../kit/table.js';
+import { useAiming, useScrolledPast } from './attention.js';
 import { ColumnPicker, useMessageColumns } from './columns.js';
 import { DownloadMessages } from './download.js';
 import { FeedStatus, OlderMessages } from './feed-status.js';
@@ -44,9 +45,10 @@ export function MessageBrowser({ stream, partitions }) {
   const [follow, setFollow] = useParam('follow', 'true');
   const [focused, setFocused] = useState(false);
   const [top, scrolled] = useScrolledPast();
+  const [aiming, onMove] = useAiming();
   const canFollow = !tooWide && !filter.until;
   const wanted = follow === 'true';
-  const held = Boolean(selected || scrolled || (sampling && focused));
+  const held = Boolean(selected || scrolled || (aiming && rows?.length) || (sampling && focused));
   const following = canFollow && wanted && !held;
   useLayoutEffect(() => feed.setFollowing(following), [feed, following]);
   const events = useEvents(
@@ -80,7 +82,7 @@ export function MessageBrowser({ stream, partitions }) {
       <//>`}
     <${Failure} error=${failure} action=${html`<${Button} small onClick=${startAgain}>Try again<//>`} />
     ${(rows || reading) && html`
-      <div onFocusIn=${() => setFocused(true)} onFocusOut=${() => setFocused(false)}>
+      <div onPointerMove=${onMove} onFocusIn=${() => setFocused(true)} onFocusOut=${() => setFocused(false)}>
         <${MessageTable} rows=${reading && !rows?.length ? undefined : rows} selected=${selected}
           empty=${filtered || older
             ? html`<${NoMatch} complete=${!older && !(tooWide && feed.state.value.remaining)} />`
@@ -112,19 +114,4 @@ function NoMessages({ stream }) {
   return html`
     <${Empty} text="No messages yet. Publish one, or run:" action=${button}
       command=${commandLine(['pub', stream.replace(/^default\/(?!-)/, ''), 'hello'])} />`;
-}
-
-/** Tells whether the user has scrolled down past an element. */
-function useScrolledPast() {
-  const element = useRef(/** @type {Element | null} */ (null));
-  const [past, setPast] = useState(false);
-  useEffect(() => {
-    const observer = new IntersectionObserver((entries) => {
-      const { isIntersecting, boundingClientRect } = entries[entries.length - 1];
-      setPast(!isIntersecting && boundingClientRect.top < innerHeight / 2);
-    });
-    if (element.current) observer.observe(element.current);
-    return () => observer.disconnect();
-  }, []);
-  return /** @type {const} */ ([element, past]);
 }

@@ -10,7 +10,7 @@ import { html } from '../../kit/html.js';
 import { fullName } from '../../kit/lists.js';
 import { Section } from '../../kit/page.js';
 import { usePoll } from '../../kit/poll.js';
-import { href, objectHref } from '../../kit/router.js';
+import { href, hrefWith, objectHref } from '../../kit/router.js';
 import { State } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 import { groupRoute, joinCommand, NodeText } from '../groups/summary.js';
@@ -52,6 +52,11 @@ function Fate({ state }) {
   return html`<${State} ...${look}>${text}<//>`;
 }
 
+/** @param {{href: string}} props */
+function Next(props) {
+  return html`<${Button} small icon="arrow-right" ...${props} />`;
+}
+
 /** @param {Position} position */
 export function Deliveries(position) {
   const [most, setMost] = useState(GROUPS_AT_ONCE);
@@ -74,7 +79,7 @@ export function Deliveries(position) {
 }
 
 /** @param {Position & {group: Group}} props */
-function Delivery({ group, stream, partition, offset }) {
+function Delivery({ group, partition, offset }) {
   /** @type {import('../../kit/poll.js').Loaded<Explanation>} */
   const { data, error } = usePoll(`${groupRoute(group)}/explain`, { partition, offset });
   return html`
@@ -89,13 +94,15 @@ function Delivery({ group, stream, partition, offset }) {
         ${group.members === 0 && ['AHEAD', 'WAITING'].includes(data.reason) && html`
           <p>The group has no members. Start its consumers.</p>`}
         ${typeof data.blockedBy === 'number' && html`
-          <a href=${objectHref('Stream', stream, { message: `${partition}/${data.blockedBy}`, why: true })}>
+          <${Next} href=${hrefWith({ message: `${partition}/${data.blockedBy}` })}>
             Open the blocking message ${partition}/${data.blockedBy}
-          </a>`}
+          <//>`}
         ${data.transaction && html`
-          <a href=${objectHref('Transaction', data.transaction)}>Open the transaction ${data.transaction}</a>`}
+          <${Next} href=${objectHref('Transaction', data.transaction)}>
+            Open the transaction ${data.transaction}
+          <//>`}
         ${group.deadLetter && ['FINISHED', 'DEAD_LETTERING'].includes(data.reason) && html`
-          <a href=${href(`/dlq/${fullName(group)}`)}>Look in its dead letters</a>`}`}
+          <${Next} href=${href(`/dlq/${fullName(group)}`)}>Look in its dead letters<//>`}`}
     </li>`;
 }
 
@@ -117,8 +124,9 @@ export function Instances({ stream, partition, offset }) {
             </div>
             ${at && html`<p class="muted">At ${at}${reason && html`: <${Text} value=${reason} />`}</p>`}
             ${state === 'NONE'
-              ? html`<p class="muted">The message is not reached yet, matches no trigger, or is beyond the history.</p>`
-              : html`<a href=${objectHref('Pipeline', `${pipeline}/${partition}/${offset}`)}>Open the instance</a>`}
+              ? html`<p class="muted">It is not reached yet, matches no trigger, or has left the history.</p>`
+              : html`
+                <${Next} href=${objectHref('Pipeline', `${pipeline}/${partition}/${offset}`)}>Open the instance<//>`}
           </li>`)}
       </ul>
     <//>`;

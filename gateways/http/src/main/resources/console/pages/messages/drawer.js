@@ -44,10 +44,11 @@ export function MessageDrawer({ stream, place, outTable }) {
           unavailable=${loaded.data ? '' : 'The message has not been read.'}
           onClick=${() => setOriginal(loaded.data)}>Publish again<//>
       </div>
+      ${loaded.data && html`<${MessageFacts} message=${loaded.data} />`}
       ${position && why && html`<${Deliveries} ...${position} />`}
       ${position && html`<${Instances} ...${position} />`}
       <${Await} of=${loaded}>${(/** @type {Message | null} */ message) => message
-        ? html`<${MessageFacts} message=${message} /><${ValueAndHeaders} message=${message} file=${file} />`
+        ? html`<${ValueAndHeaders} message=${message} file=${file} />`
         : html`<${Unread} forbidden=${forbidden} />`}<//>
       ${original && html`
         <${PublishDialog} stream=${stream} outTable=${outTable} original=${original}
