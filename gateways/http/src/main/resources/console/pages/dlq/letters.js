@@ -12,11 +12,11 @@ import { missingRight, need } from '../../kit/rights.js';
 import { href, objectHref, useParam } from '../../kit/router.js';
 import { commandLine } from '../../kit/shell.js';
 import { Notice } from '../../kit/state.js';
-import { Text } from '../../kit/text.js';
+import { Text, visible } from '../../kit/text.js';
 import { LetterDrawer, LetterTable, useSelection } from './letter-table.js';
 import { lettersRoute, ownerKind, ownerOf, ownerWord } from './owner.js';
 import { useLetters, useReasons } from './reading.js';
-import { chooseReason, Reasons, ReasonText, useChosenReason } from './reasons.js';
+import { chooseReason, Reasons, useChosenReason } from './reasons.js';
 import { RedriveDialog, redriveNeeds } from './redrive.js';
 
 /**
@@ -86,13 +86,12 @@ function Letters({ owner, title }) {
     ${redrive(allLabel, { reason }, { kind: 'primary', unavailable: waiting === 0 ? 'No letter waits.' : '' })}`;
   return html`
     <${Page} title=${title} subtitle=${subtitle} actions=${actions}>
+      ${reasons.loading && html`<p class="label">Sorting ${plural(owner.records, 'letter')} by reason…</p>`}
       <${Await} of=${reasons}>${() => html`<${Reasons} reasons=${reasons.data} />`}<//>
       <${Toolbar}>
         <${Segments} label="State" value=${state} options=${STATES} onChange=${setState} />
         ${reason.length > 0 && html`
-          <${Button} icon="x" title="Show all reasons" onClick=${() => chooseReason(null)}>
-            <${ReasonText} reason=${reason[0]} max=${32} />
-          <//>`}
+          <${Button} icon="x" title=${visible(reason[0])} onClick=${() => chooseReason(null)}>Show all reasons<//>`}
         <span class="label grow">${rows?.length ? `${plural(rows.length, 'letter')} listed, oldest first` : ''}</span>
         ${selection.length > 0 && redrive(`Redrive ${count(selection.length)} selected`, { letter: selection })}
       <//>

@@ -97,31 +97,35 @@ export class MessageFeed {
     // Nobody can read at this speed. Ending the event stream spares the node and the browser.
     this.#arrived = [];
     this.#update({ newer: '', sampling: true });
-    this.#later(() => this.#sample(), SAMPLE_MS);
+    this.#later(() => this.#sample());
   }
 
   /** Jumps to the newest messages, and tries to follow from there. */
   async #sample() {
     await this.readNewest();
     if (!this.#following || this.#reading.signal.aborted) return;
-    if (this.state.value.newer) this.#later(() => this.#update({ sampling: false }), SAMPLE_MS);
-    else this.#later(() => this.#sample(), SAMPLE_MS);
+    if (this.state.value.newer) this.#later(() => this.#update({ sampling: false }));
+    else this.#later(() => this.#sample());
   }
 
-  /** @param {() => unknown} action @param {number} delayMs */
-  #later(action, delayMs) {
+  /** @param {() => unknown} action */
+  #later(action) {
     clearTimeout(this.#sampleTimer);
-    this.#sampleTimer = setTimeout(action, delayMs);
+    this.#sampleTimer = setTimeout(action, SAMPLE_MS);
   }
 
   #draw() {
     clearTimeout(this.#drawTimer);
     this.#drawTimer = 0;
     if (!this.#arrived.length) return;
-    const { rows = [], trimmed } = this.state.value;
+    const { rows = [], trimmed, scanned } = this.state.value;
     const all = distinct([...this.#arrived.splice(0).reverse(), ...rows]);
     const most = Math.max(MOST_FOLLOWED_ROWS, rows.length);
-    this.#update({ rows: all.slice(0, most), trimmed: trimmed || all.length > most });
+    this.#update({
+      rows: all.slice(0, most),
+      trimmed: trimmed || all.length > most,
+      scanned: scanned + all.length - rows.length,
+    });
   }
 
   /**

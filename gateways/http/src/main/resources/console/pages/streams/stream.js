@@ -18,7 +18,7 @@ import { GroupTable } from '../groups/summary.js';
 import { MessageBrowser } from '../messages/browser.js';
 import { MessageDrawer } from '../messages/drawer.js';
 import { PublishDialog } from '../messages/publish.js';
-import { retentionOf, sizeOf } from './facts.js';
+import { sizeOf } from './facts.js';
 
 /**
  * @import { Loaded } from '../../kit/poll.js'
@@ -75,16 +75,22 @@ export default function StreamPage({ namespace, name }) {
 
 /** @param {DescribedStream} stream */
 function summary(stream) {
-  const { partitions, replicas } = stream.spec;
+  const { partitions, replicas, retention: { time } = {} } = stream.spec;
   const copies = [plural(partitions, 'partition'), plural(replicas, 'replica')];
-  return [...copies, sizeOf(stream), `retention ${retentionOf(stream)}`].join(' · ');
+  return [...copies, sizeOf(stream), time && `keeps up to ${time}`].filter(Boolean).join(' · ');
 }
 
-/** @param {{stream: string}} props */
+/**
+ * Each direction has its own scale: one search reads enough to flatten the writes.
+ * @param {{stream: string}} props
+ */
 function Traffic({ stream }) {
+  const chart = { of: useSeries(`Stream/${stream}`), height: 88 };
   return html`
-    <${SeriesChart} title="Records a second" height=${96} of=${useSeries(`Stream/${stream}`)}
-      lines=${[{ name: 'recordsIn', label: 'In' }, { name: 'recordsOut', label: 'Out' }]} />`;
+    <div class="stream-traffic">
+      <${SeriesChart} title="Records in" ...${chart} lines=${[{ name: 'recordsIn', label: 'Per second' }]} />
+      <${SeriesChart} title="Records out" ...${chart} lines=${[{ name: 'recordsOut', label: 'Per second' }]} />
+    </div>`;
 }
 
 /** @param {{described: DescribedStream}} props */
