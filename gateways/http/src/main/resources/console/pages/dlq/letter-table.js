@@ -10,7 +10,9 @@ import { Notice, State } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
 import { Text, visible } from '../../kit/text.js';
 import { Ago, Time } from '../../kit/time.js';
-import { KEY_COLUMN, KeyOf, MessageLink, placeOf, readMessage, VALUE_COLUMN, ValueAndHeaders } from '../messages/message.js';
+import {
+  KEY_COLUMN, KeyOf, MessageLink, placeOf, readMessage, VALUE_COLUMN, ValueAndHeaders,
+} from '../messages/message.js';
 import { ReasonText } from './reasons.js';
 
 /**
@@ -97,10 +99,12 @@ function LetterFacts({ letter }) {
       ['State', LetterState(letter)],
       keptBecause && ['Kept because', html`<${Text} value=${keptBecause} />`],
       ['Reason', html`<${ReasonText} multiline reason=${letter.reason} max=${4000} />`],
-      ['Cause', html`<${Text} value=${cause.toLowerCase()} />${attempts >= 0 && `, after ${plural(attempts, 'attempt')}`}`],
+      ['Cause', html`
+        <${Text} value=${cause.toLowerCase()} />${attempts >= 0 && `, after ${plural(attempts, 'attempt')}`}`],
       stage && ['Stage', html`<${Text} value=${stage} />`],
       ['Key', html`<${KeyOf} message=${letter} />`],
       ['Time', html`<${Time} value=${letter.timestamp} millis />`],
-      origin.offset >= 0 && ['Original', html`<${MessageLink} ...${origin}>${`${origin.stream}/${placeOf(origin)}`}<//>`],
+      origin.offset >= 0 && ['Original', html`
+        <${MessageLink} ...${origin}>${`${origin.stream}/${placeOf(origin)}`}<//>`],
     ]} />`;
 }

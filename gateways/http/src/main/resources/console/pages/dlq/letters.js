@@ -25,7 +25,11 @@ import { RedriveDialog, redriveNeeds } from './redrive.js';
  */
 
 const PAGE = 100;
-const STATES = [{ value: '', label: 'All' }, { value: 'waiting', label: 'Waiting' }, { value: 'sent', label: 'Sent' }];
+const STATES = [
+  { value: '', label: 'All' },
+  { value: 'waiting', label: 'Waiting' },
+  { value: 'sent', label: 'Sent' },
+];
 
 /** @param {{namespace: string, name: string}} props */
 export default function LettersPage({ namespace, name }) {
@@ -36,14 +40,17 @@ export default function LettersPage({ namespace, name }) {
   const owner = all.find((one) => one.name === name && (one.pipeline || !pipeline));
   const forbidden = missingRight(owner ? [need('consume', owner.stream)] : []);
   const title = html`Dead letters of <${Text} value=${name} />`;
-  if (owner && !forbidden) return html`<${Letters} key=${ownerWord(owner) + owner.stream} ...${{ owner, title }} />`;
+  if (owner && !forbidden) {
+    return html`<${Letters} key=${ownerWord(owner) + owner.stream} owner=${owner} title=${title} />`;
+  }
   return html`
     <${Page} title=${title}>
       <${Await} of=${owners}>${() => owner
         ? html`<${Notice} icon="lock" title="${plural(owner.toRedrive, 'letter')} to redrive">${forbidden}<//>`
         : html`
           <${Empty} text="No group or pipeline of this name has a dead-letter stream that you can see."
-            action=${html`<${Button} href=${href('/dlq')}>Show all dead letters<//>`} command="hadron dlq list" />`}<//>
+            action=${html`<${Button} href=${href('/dlq')}>Show all dead letters<//>`}
+            command="hadron dlq list" />`}<//>
     <//>`;
 }
 
@@ -91,15 +98,21 @@ function Letters({ owner, title }) {
       <${Toolbar}>
         <${Segments} label="State" value=${state} options=${STATES} onChange=${setState} />
         ${reason.length > 0 && html`
-          <${Button} icon="x" title=${visible(reason[0])} onClick=${() => chooseReason(null)}>Show all reasons<//>`}
-        <span class="label grow">${rows?.length ? `${plural(rows.length, 'letter')} listed, oldest first` : ''}</span>
+          <${Button} icon="x" title=${visible(reason[0])} onClick=${() => chooseReason(null)}>
+            Show all reasons
+          <//>`}
+        <span class="label grow">
+          ${rows?.length ? `${plural(rows.length, 'letter')} listed, oldest first` : ''}
+        </span>
         ${selection.length > 0 && redrive(`Redrive ${count(selection.length)} selected`, { letter: selection })}
       <//>
       <${LetterTable} rows=${rows} error=${letters.error} selected=${open}
         action=${(/** @type {string} */ letter) => redrive('Redrive', { letter: [letter] }, { small: true })}
         empty=${html`<${NoLetters} owner=${owner} filtered=${Boolean(state || reason.length)} />`} />
       ${letters.data?.more && html`
-        <div class="messages-more"><${Button} onClick=${() => setWanted(wanted + PAGE)}>Show more letters<//></div>`}
+        <div class="messages-more">
+          <${Button} onClick=${() => setWanted(wanted + PAGE)}>Show more letters<//>
+        </div>`}
       ${open && html`
         <${LetterDrawer} stream=${owner.stream} place=${open} row=${rows?.find(({ letter }) => letter === open)}
           action=${redrive('Redrive', { letter: [open] })} />`}
@@ -113,7 +126,8 @@ function Letters({ owner, title }) {
  * @param {Owner} owner
  */
 function useSource(owner) {
-  const { data } = usePoll(path`/objects/${ownerKind(owner)}/${owner.namespace}/${owner.name}`, {}, { everyMs: 0 });
+  const route = path`/objects/${ownerKind(owner)}/${owner.namespace}/${owner.name}`;
+  const { data } = usePoll(route, {}, { everyMs: 0 });
   return data ? `${owner.namespace}/${data.spec.stream ?? data.spec.input}` : '';
 }
 
@@ -135,7 +149,9 @@ function Purge({ owner, onDone }) {
       request=${{ method: 'POST', path: `${lettersRoute(owner)}/purge`, query: { pipeline: owner.pipeline } }}
       command=${['dlq', 'purge', ownerWord(owner), '--yes']} onDone=${onDone}
       done=${(/** @type {{purged: number}} */ { purged }) => `Purged ${plural(purged, 'letter')}`}>
-      <p>This deletes every letter in the stream (${count(owner.records)} now), whatever is filtered or selected.</p>
+      <p>
+        This deletes every letter in the stream (${count(owner.records)} now), whatever is filtered or selected.
+      </p>
       <p class="muted">Other groups and pipelines that share the stream lose their letters too.</p>
     <//>`;
 }

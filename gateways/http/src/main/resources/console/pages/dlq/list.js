@@ -15,7 +15,11 @@ const lettersOf = (/** @type {Owner} */ owner) => href(lettersRoute(owner), { pi
 
 /** @type {import('../../kit/table.js').Column<Owner>[]} */
 const COLUMNS = [
-  { title: 'Given up by', sort: fullName, cell: (owner) => html`<${NameLink} of=${owner} href=${lettersOf(owner)} />` },
+  {
+    title: 'Given up by',
+    sort: fullName,
+    cell: (owner) => html`<${NameLink} of=${owner} href=${lettersOf(owner)} />`,
+  },
   { title: 'Kind', width: 100, sort: ownerKind, cell: ownerKind },
   {
     title: 'State',
@@ -36,8 +40,10 @@ export default function DeadLetterList() {
   const [search, setSearch] = useParam('search');
   const { data, error } = useReport('/dlq', { namespace: useNamespace() });
   const none = html`
-    <${Empty} command="hadron get groups -o yaml" action=${html`<${Button} href=${href('/groups')}>Show groups<//>`}
-      text=${html`No group or pipeline keeps dead letters. Add <code>deadLetter: STREAM</code> to its document.`} />`;
+    <${Empty} command="hadron get groups -o yaml"
+      action=${html`<${Button} href=${href('/groups')}>Show groups<//>`}
+      text=${html`
+        No group or pipeline keeps dead letters. Add <code>deadLetter: STREAM</code> to its document.`} />`;
   return html`
     <${Page} title="Dead letters" subtitle="Messages that were rejected, or have failed too often">
       <${Toolbar}><${Search} value=${search} onChange=${setSearch} placeholder="Search groups and pipelines" /><//>

@@ -28,7 +28,8 @@ function useScan(owner, version, inputs, scan) {
   const last = useMemo(() => ({ figures, version, nextMs: 0, data: /** @type {T | null} */ (null) }), inputs);
   const loaded = useLoad(async (signal) => {
     const startMs = performance.now();
-    if (last.data && last.version === version && (last.figures === figures || startMs < last.nextMs)) return last.data;
+    const due = last.version !== version || (last.figures !== figures && startMs >= last.nextMs);
+    if (last.data && !due) return last.data;
     const data = await scan(signal);
     Object.assign(last, { figures, version, data, nextMs: startMs + REST * (performance.now() - startMs) });
     return data;

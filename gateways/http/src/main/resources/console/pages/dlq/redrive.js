@@ -88,7 +88,8 @@ function summary({ redriven, kept }) {
 
 /** @param {string[]} letters @param {number} total */
 function named(letters, total) {
-  return letters.slice(0, MOST_NAMED).join(', ') + (total > MOST_NAMED ? ` and ${count(total - MOST_NAMED)} more` : '');
+  const rest = total > MOST_NAMED ? ` and ${count(total - MOST_NAMED)} more` : '';
+  return letters.slice(0, MOST_NAMED).join(', ') + rest;
 }
 
 /** @param {Result & {target: string}} props */
@@ -104,7 +105,8 @@ function Outcome({ redriven, kept, sentLetters, keptLetters, target }) {
       <${Notice} tone="warning" title="Kept ${plural(kept, 'letter')} for a later redrive">
         ${reasons.map(([reason, all]) => html`
           <p>
-            <span class="mono">${named(all.map(({ letter }) => letter), all.length)}</span>: <${Text} value=${reason} />
+            <span class="mono">${named(all.map(({ letter }) => letter), all.length)}: </span>
+            <${Text} value=${reason} />
           </p>`)}
       <//>`}
     ${!redriven && !kept && html`

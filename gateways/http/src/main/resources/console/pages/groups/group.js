@@ -67,12 +67,14 @@ function Obstacles({ group: { unanswered, partitions } }) {
   const problem = partitions.find((partition) => partition.deadLetterProblem)?.deadLetterProblem;
   return html`
     ${unanswered.length > 0 && html`
-      <${Notice} tone="bad" title="No answer from ${plural(unanswered.length, 'partition')}: the figures are too low"
+      <${Notice} tone="bad"
+        title="No answer from ${plural(unanswered.length, 'partition')}: the figures are too low"
         action=${html`<${Button} small href=${href('/nodes')}>Show nodes<//>`}>
         ${unanswered.slice(0, MOST_NAMED).map(({ partition, message }) => html`
           <div>Partition ${partition}: <${Text} value=${message} /></div>`)}
       <//>`}
-    ${problem && html`<${Notice} tone="bad" title="Dead letters cannot be written"><${Text} value=${problem} /><//>`}`;
+    ${problem && html`
+      <${Notice} tone="bad" title="Dead letters cannot be written"><${Text} value=${problem} /><//>`}`;
 }
 
 /** @param {Props} props */

@@ -16,7 +16,8 @@ import { groupRoute, partitionCount } from './summary.js';
 
 /**
  * @import { DescribedGroup } from './summary.js'
- * @typedef {{lag: number, newLag: number, partitions: {partition: number, head: number, offset: number}[]}} Preview
+ * @typedef {{lag: number, newLag: number,
+ *   partitions: {partition: number, head: number, offset: number}[]}} Preview
  */
 
 const TARGETS = [
@@ -54,7 +55,7 @@ function SeekDialog({ group, onClose }) {
   const { data, error } = usePoll(to ? route : null, { to, partition });
   // A seek to the end also skips the messages that arrive after the preview.
   const loses = dropDelayed || to === 'latest' || (data && skipsMessages(group, data));
-  const waiting = to ? 'The seek needs its preview first.' : `Enter ${target === 'time' ? 'a time' : 'an offset'}.`;
+  const waiting = to ? 'Wait for the preview.' : `Enter ${target === 'time' ? 'a time' : 'an offset'}.`;
   return html`
     <${ActionDialog} label="Seek" title="Seek ${name}" needs=${[need('manage', name)]} onClose=${onClose}
       typeName=${loses ? name : undefined} invalid=${data && !error ? '' : waiting}
@@ -62,14 +63,18 @@ function SeekDialog({ group, onClose }) {
       command=${['group', 'seek', name, `--to=${to}`, partition && `--partition=${partition}`,
         dropDelayed && '--drop-delayed']}
       done=${(/** @type {DescribedGroup} */ moved) => `Moved ${name}: its lag is ${count(moved.lag)}`}>
-      <div class="row"><${Segments} label="Seek to" value=${target} options=${TARGETS} onChange=${setTarget} /></div>
+      <div class="row">
+        <${Segments} label="Seek to" value=${target} options=${TARGETS} onChange=${setTarget} />
+      </div>
       <div class="seek-fields">
         ${target === 'time' && html`
           <${Field} label="Time" hint="15m is 15 minutes ago; 2026-01-31 08:00 is in ${zoneName}.">
             <input value=${time} onInput=${onValue(setTime)} />
           <//>`}
         ${target === 'offset' && html`
-          <${Field} label="Offset"><input inputmode="numeric" value=${offset} onInput=${onValue(setOffset)} /><//>`}
+          <${Field} label="Offset">
+            <input inputmode="numeric" value=${offset} onInput=${onValue(setOffset)} />
+          <//>`}
         <${Field} label="Partition">
           <input type="number" min="0" max=${partitionCount(group) - 1} placeholder="All" value=${partition}
             onInput=${onValue(setPartition)} />

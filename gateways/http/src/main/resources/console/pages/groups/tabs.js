@@ -52,7 +52,8 @@ function blockedKeys({ partitions }) {
 
 /** @param {DescribedGroup} group */
 function explanationIn(group) {
-  return (/** @type {Place} */ place) => objectHref('Stream', streamOf(group), { message: placeOf(place), why: true });
+  return (/** @type {Place} */ place) =>
+    objectHref('Stream', streamOf(group), { message: placeOf(place), why: true });
 }
 
 /** @param {Props} props */
@@ -94,7 +95,8 @@ function BlockedKeys({ group }) {
   return html`
     <${Table} label="Blocked keys" columns=${columns} rows=${rows} rowKey=${placeOf} href=${explanationIn(group)}
       empty=${html`<${Empty} icon="key-round" text="No message waits for an earlier one of its key." />`} />
-    ${rows.length > 0 && html`<p class="label">Each partition names the three keys that have waited longest.</p>`}`;
+    ${rows.length > 0 && html`
+      <p class="label">Each partition names the three keys that have waited longest.</p>`}`;
 }
 
 /** @param {Props} props */

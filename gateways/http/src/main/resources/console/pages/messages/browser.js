@@ -102,7 +102,7 @@ function MessageTable(props) {
 function NoMatch({ complete }) {
   return html`
     <${Empty} icon="search" action=${html`<${Button} onClick=${clearFilter}>Clear filters<//>`}
-      text=${complete ? 'No message matches. Letter case counts.' : 'No match so far. The search is not complete.'} />`;
+      text=${complete ? 'No message matches. Letter case counts.' : 'No match in the searched part.'} />`;
 }
 
 /** @param {{stream: string}} props */

@@ -64,7 +64,8 @@ export function Deliveries(position) {
     <${Section} title="Groups">
       <${Await} of=${usePoll('/groups', { stream: position.stream })}>${(/** @type {Group[]} */ groups) => html`
         <ul class="fates live" aria-label="Deliveries">
-          ${groups.slice(0, most).map((group) => html`<${Delivery} key=${group.name} group=${group} ...${position} />`)}
+          ${groups.slice(0, most).map((group) => html`
+            <${Delivery} key=${group.name} group=${group} ...${position} />`)}
           ${!groups.length && html`
             <li>
               <p>No group that you can see consumes this stream. This command starts one:</p>
@@ -126,7 +127,9 @@ export function Instances({ stream, partition, offset }) {
             ${state === 'NONE'
               ? html`<p class="muted">It is not reached yet, matches no trigger, or has left the history.</p>`
               : html`
-                <${Next} href=${objectHref('Pipeline', `${pipeline}/${partition}/${offset}`)}>Open the instance<//>`}
+                <${Next} href=${objectHref('Pipeline', `${pipeline}/${partition}/${offset}`)}>
+                  Open the instance
+                <//>`}
           </li>`)}
       </ul>
     <//>`;

@@ -17,7 +17,8 @@ export function DraftFields({ draft, onChange }) {
   const setKey = (/** @type {Content} */ next) => onChange({ ...draft, key: next.value ? next : { value: null } });
   const setHeaders = (/** @type {Header[]} */ next) => onChange({ ...draft, headers: next });
   return html`
-    <${Field} label="Value" hint=${value.value?.includes('\r') && 'An edit turns its carriage returns into line feeds.'}>
+    <${Field} label="Value"
+      hint=${value.value?.includes('\r') && 'An edit turns its carriage returns into line feeds.'}>
       <${ContentInput} tag="textarea" rows="8" content=${value} onChange=${setValue}
         placeholder=${value.value === null ? 'No value' : 'Text or JSON'} />
     <//>
@@ -28,7 +29,9 @@ export function DraftFields({ draft, onChange }) {
         <${HeaderRow} header=${header} onRemove=${() => setHeaders(headers.toSpliced(index, 1))}
           onChange=${(/** @type {Header} */ next) => setHeaders(headers.with(index, next))} />`)}
       <div>
-        <${Button} small icon="plus" onClick=${() => setHeaders([...headers, { name: '', value: '' }])}>Add header<//>
+        <${Button} small icon="plus" onClick=${() => setHeaders([...headers, { name: '', value: '' }])}>
+          Add header
+        <//>
       </div>
     </div>`;
 }

@@ -35,7 +35,8 @@ export function MessageDrawer({ stream, place, outTable }) {
   return html`
     <${Drawer} title=${html`Message <${Text} value=${place} max=${40} />`} subtitle=${stream}
       onClose=${() => setParams({ message: null, why: null })}
-      actions=${html`<${Button} icon="link" kind="ghost" label="Copy the link" onClick=${() => copy(location.href)} />`}>
+      actions=${html`
+        <${Button} icon="link" kind="ghost" label="Copy the link" onClick=${() => copy(location.href)} />`}>
       <div class="row wrap">
         <${Button} icon="circle-help" aria-expanded=${Boolean(why)} onClick=${() => setWhy(why ? '' : 'true')}>
           Why is this not delivered?
@@ -78,13 +79,16 @@ function MessageFacts({ message }) {
       ['Key', key && !keyEncoding
         ? html`<a href=${objectHref('Stream', stream, { key })} title="All messages with this key">${shownKey}</a>`
         : shownKey],
-      ['Time', html`<${Time} value=${timestamp} millis /> <span class="muted">· <${Ago} value=${timestamp} /></span>`],
+      ['Time', html`
+        <${Time} value=${timestamp} millis /> <span class="muted">· <${Ago} value=${timestamp} /></span>`],
       type && ['Event type', html`<${Text} mono value=${type} />`],
       due > 0 && ['Delayed until', html`<${Time} value=${due} />`],
       maker && ['Written by', html`
         <a href=${objectHref('Pipeline', `${maker.name}/${maker.place}`)}>${maker.name} ${maker.place}</a>`],
       letter && ['Redriven from', html`
-        <a href=${objectHref('Stream', letter.name, { message: letter.place })}>${letter.name} ${letter.place}</a>`],
+        <a href=${objectHref('Stream', letter.name, { message: letter.place })}>
+          ${letter.name} ${letter.place}
+        </a>`],
     ]} />`;
 }
 

@@ -30,7 +30,8 @@ const PARTITION_COLUMNS = [
   { title: 'Partition', width: 100, sort: (row) => row.partition, cell: (row) => row.partition },
   {
     title: 'State',
-    cell: (row) => html`<${State} tone=${row.serving ? 'good' : 'bad'}>${row.serving ? 'Serving' : 'Not serving'}<//>`,
+    cell: (row) => html`
+      <${State} tone=${row.serving ? 'good' : 'bad'}>${row.serving ? 'Serving' : 'Not serving'}<//>`,
   },
   {
     title: 'Leader',
@@ -67,7 +68,8 @@ export default function StreamPage({ namespace, name }) {
         <${Findings} object="Stream/${stream}" />
         ${charts && html`<${Traffic} stream=${stream} />`}
         <${StreamTabs} key=${found.id} described=${found} />
-        ${place && html`<${MessageDrawer} key=${-found.id} stream=${stream} place=${place} outTable=${outTable} />`}
+        ${place && html`
+          <${MessageDrawer} key=${-found.id} stream=${stream} place=${place} outTable=${outTable} />`}
         ${publishing && html`
           <${PublishDialog} stream=${stream} outTable=${outTable} onClose=${() => setPublishing('')} />`}`}<//>
     <//>`;

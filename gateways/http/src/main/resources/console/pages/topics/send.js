@@ -26,7 +26,8 @@ export function SendToTopic({ example, open, onClose }) {
     || (draft.headers.some(({ name }) => name.includes('=')) && 'The name of a header cannot hold "=".')
     || draftProblem(draft);
   const reply = (/** @type {Contents} */ message) => html`
-    <${Notice} tone="good" title="A responder has replied" /><${ValueAndHeaders} message=${message} file="reply" />`;
+    <${Notice} tone="good" title="A responder has replied" />
+    <${ValueAndHeaders} message=${message} file="reply" />`;
   return open && html`
     <${ActionDialog} label="Send" title="Send to a topic" wide invalid=${invalid} onClose=${onClose}
       needs=${[need('topicsSend', topic)]}

@@ -28,7 +28,8 @@ const COLUMNS = [
   {
     title: 'Time',
     width: 124,
-    cell: ({ timestamp }) => html`<span class="mono muted"><${Time} value=${timestamp} millis date=${false} /></span>`,
+    cell: ({ timestamp }) => html`
+      <span class="mono muted"><${Time} value=${timestamp} millis date=${false} /></span>`,
   },
   { title: 'Topic', width: 200, cell: ({ topic }) => html`<${Text} mono value=${topic} />` },
   KEY_COLUMN,
@@ -83,7 +84,8 @@ export default function TopicsPage() {
       actions=${sendButton('Send', 'primary')}>
       <${SendToTopic} example=${example} open=${sending} onClose=${() => setSending(false)} />
       <${Toolbar}>
-        <${Search} value=${typed} onChange=${setTyped} aria-label="Topic or pattern" placeholder="Topic, such as orders.*"
+        <${Search} value=${typed} onChange=${setTyped} aria-label="Topic or pattern"
+          placeholder="Topic, such as orders.*"
           onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && listen()} />
         ${on && wanted === pattern
           ? html`<${GuardedButton} icon="pause" onClick=${() => setStopped(true)}>Stop<//>`
@@ -99,9 +101,11 @@ export default function TopicsPage() {
         </span>
       <//>
       <${Table} label="Topic messages" columns=${COLUMNS} rows=${rows} error=${error} empty=${empty}
-        rowKey=${(/** @type {Heard} */ row) => row.number} selected=${open ? `${open.number}` : ''} onOpen=${setOpen} />
+        rowKey=${(/** @type {Heard} */ row) => row.number} selected=${open ? `${open.number}` : ''}
+        onOpen=${setOpen} />
       ${open && html`
-        <${Drawer} title=${html`<${Text} value=${open.topic} />`} subtitle="Topic message" onClose=${() => setOpen(null)}>
+        <${Drawer} title=${html`<${Text} value=${open.topic} />`} subtitle="Topic message"
+          onClose=${() => setOpen(null)}>
           <${Facts} items=${[
             ['Key', html`<${KeyOf} message=${open} />`],
             ['Time', html`<${Time} value=${open.timestamp} millis />`],
