@@ -26,15 +26,4 @@ public interface StageBuilder {
      * @throws IllegalStateException on a thread of the client, which must not wait
      */
     StageWorker handle(StageHandler handler);
-
-    /**
-     * Starts a worker that gets tasks only on demand. It ends if the pipeline is deleted. {@link
-     * #maxInFlight} does not apply.
-     *
-     * @param memory pays for each task until its offer is closed
-     * @throws HadronException.NotFound if the pipeline or the stage does not exist
-     */
-    default Puller<StageTask> puller(ReadMemory memory) {
-        throw new UnsupportedOperationException("this builder has no puller");
-    }
 }

@@ -65,15 +65,4 @@ public interface SubscriptionBuilder {
      * @throws IllegalStateException if no group is set, or on a thread of the client
      */
     Consumer open();
-
-    /**
-     * Joins the group as a member that gets messages only on demand. {@link #maxInFlight} does not
-     * apply.
-     *
-     * @param memory pays for each message until its offer is closed
-     * @throws HadronException.NotFound if the stream or the group does not exist
-     */
-    default Puller<Message> puller(ReadMemory memory) {
-        throw new UnsupportedOperationException("this builder has no puller");
-    }
 }

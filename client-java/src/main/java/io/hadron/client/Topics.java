@@ -85,14 +85,4 @@ public interface Topics {
      * thread of the client.
      */
     CompletableFuture<TopicMessage> requestAsync(String topic, Event event, Duration timeout);
-
-    /**
-     * As {@link #respond}, but any number of requests may be open. A request that no pull takes at
-     * once goes back, and its sender asks again. The puller ends with its connection.
-     *
-     * @param memory pays for each request until its offer is closed
-     */
-    default Puller<TopicMessage> puller(String pattern, ReadMemory memory) {
-        throw new UnsupportedOperationException("these topics have no puller");
-    }
 }

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.fake.FakeBroker;
+import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.pull.Claim;
+import io.hadron.client.internal.pull.Offer;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.proto.batch.Compression;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +56,7 @@ class PullerTest implements ReadMemory {
                 publisher.publish(Event.record(null, value));
             }
         }
-        return client.subscription("shop/one").group("billing").puller(this);
+        return Pulling.messages(client.subscription("shop/one").group("billing"), this);
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.hadron.operations.deadletter;
 
-import io.hadron.client.Claim;
 import io.hadron.client.Message;
-import io.hadron.client.Offer;
+import io.hadron.client.internal.pull.Claim;
+import io.hadron.client.internal.pull.Offer;
 import io.hadron.operations.data.RecordCopy;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,13 +2,14 @@ package io.hadron.operations.deadletter;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.client.Claim;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
-import io.hadron.client.Offer;
-import io.hadron.client.Puller;
 import io.hadron.client.Receipt;
 import io.hadron.client.StartAt;
+import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.pull.Claim;
+import io.hadron.client.internal.pull.Offer;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.Figures;
@@ -80,12 +81,13 @@ final class Redriving {
                         : 0;
         if (hasMore()) {
             try (Puller<Message> puller =
-                            call.client()
-                                    .subscription(owner.letters())
-                                    .group(owner.memory())
-                                    .from(StartAt.first())
-                                    .createGroup()
-                                    .puller(allowance.memory());
+                            Pulling.messages(
+                                    call.client()
+                                            .subscription(owner.letters())
+                                            .group(owner.memory())
+                                            .from(StartAt.first())
+                                            .createGroup(),
+                                    allowance.memory());
                     passed;
                     sender) {
                 pull(puller);

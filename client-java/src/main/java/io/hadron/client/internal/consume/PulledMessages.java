@@ -1,11 +1,11 @@
 package io.hadron.client.internal.consume;
 
-import io.hadron.client.Claim;
 import io.hadron.client.Message;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.pull.Arrival;
+import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.pull.PullChannel;
 import io.hadron.proto.ErrorCode;

@@ -6,7 +6,6 @@ import io.hadron.client.GroupOptions;
 import io.hadron.client.Handler;
 import io.hadron.client.Interceptor;
 import io.hadron.client.Message;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.StartAt;
 import io.hadron.client.Subscription;
@@ -18,6 +17,7 @@ import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.cluster.Workers;
 import io.hadron.client.internal.pull.PullBuffer;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.client.internal.transaction.Transactions;
 import java.util.List;
 import java.util.Objects;
@@ -152,7 +152,6 @@ public final class SubscriptionRequest implements SubscriptionBuilder {
         return joining(null).get();
     }
 
-    @Override
     public Puller<Message> puller(ReadMemory memory) {
         PullBuffer<Message> buffer =
                 new PullBuffer<>(lane, "the group " + group, memory, PullBuffer.KEEP);

@@ -1,6 +1,5 @@
 package io.hadron.client.internal.pipeline;
 
-import io.hadron.client.Claim;
 import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
@@ -8,6 +7,7 @@ import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.pull.Arrival;
+import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.pull.PullChannel;
 import io.hadron.proto.ErrorCode;

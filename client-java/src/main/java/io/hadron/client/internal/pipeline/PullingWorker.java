@@ -1,12 +1,12 @@
 package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.HadronException;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.StageTask;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.pull.PullBuffer;
+import io.hadron.client.internal.pull.Puller;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

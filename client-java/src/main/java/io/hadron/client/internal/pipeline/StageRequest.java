@@ -1,7 +1,6 @@
 package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.ErrorListener;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.StageBuilder;
 import io.hadron.client.StageHandler;
@@ -13,6 +12,7 @@ import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Reports;
 import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.pull.PullChannel;
+import io.hadron.client.internal.pull.Puller;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -99,7 +99,6 @@ public final class StageRequest implements StageBuilder {
         return worker;
     }
 
-    @Override
     public Puller<StageTask> puller(ReadMemory memory) {
         lane.refuseOnClientThread("puller(memory)");
         StageSettings settings =

@@ -1,8 +1,6 @@
 package io.hadron.client.internal.pull;
 
-import io.hadron.client.Claim;
 import io.hadron.client.Message;
-import io.hadron.client.Offer;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;

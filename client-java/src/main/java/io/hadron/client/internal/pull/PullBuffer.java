@@ -1,8 +1,6 @@
 package io.hadron.client.internal.pull;
 
 import io.hadron.client.HadronException;
-import io.hadron.client.Offer;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;

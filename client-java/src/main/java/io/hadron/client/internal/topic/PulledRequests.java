@@ -1,9 +1,7 @@
 package io.hadron.client.internal.topic;
 
-import io.hadron.client.Claim;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.internal.cluster.Calls;
@@ -15,8 +13,10 @@ import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.client.internal.net.SingleRecords;
 import io.hadron.client.internal.pull.Arrival;
+import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.PullBuffer;
 import io.hadron.client.internal.pull.PullChannel;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.frame.FrameException;

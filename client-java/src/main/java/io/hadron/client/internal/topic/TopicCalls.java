@@ -2,7 +2,6 @@ package io.hadron.client.internal.topic;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.Responder;
 import io.hadron.client.Subscription;
@@ -12,6 +11,7 @@ import io.hadron.client.Topics;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.TopicOpenRequest;
 import java.time.Duration;
@@ -107,7 +107,6 @@ public final class TopicCalls implements Topics {
                 responder::reply);
     }
 
-    @Override
     public Puller<TopicMessage> puller(String pattern, ReadMemory memory) {
         TopicRules.pattern(pattern);
         lane.refuseOnClientThread("subscribing");

@@ -1,14 +1,15 @@
 package io.hadron.gateway.work;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.client.Claim;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
-import io.hadron.client.Offer;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.TopicMessage;
+import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.pull.Claim;
+import io.hadron.client.internal.pull.Offer;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.gateway.route.ApiFailure;
 import io.hadron.operations.Json;
 import java.time.Duration;
@@ -60,7 +61,8 @@ final class ForwardedSettlements implements AutoCloseable {
     private void listen() {
         boolean warned = false;
         while (!answers.isShutdown()) {
-            try (Puller<TopicMessage> puller = nodeClient.get().topics().puller(topic, memory)) {
+            try (Puller<TopicMessage> puller =
+                    Pulling.requests(nodeClient.get().topics(), topic, memory)) {
                 current = puller;
                 tried.complete(null);
                 warned = false;

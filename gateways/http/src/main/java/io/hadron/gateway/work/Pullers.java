@@ -3,7 +3,7 @@ package io.hadron.gateway.work;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
-import io.hadron.client.Puller;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.gateway.caller.Caller;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;

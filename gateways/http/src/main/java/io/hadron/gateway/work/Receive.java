@@ -1,10 +1,10 @@
 package io.hadron.gateway.work;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.client.Claim;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
-import io.hadron.client.Offer;
+import io.hadron.client.internal.pull.Claim;
+import io.hadron.client.internal.pull.Offer;
 import io.hadron.gateway.route.ApiFailure;
 import io.hadron.gateway.route.Request;
 import io.hadron.operations.Json;

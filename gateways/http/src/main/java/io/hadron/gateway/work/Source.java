@@ -3,12 +3,13 @@ package io.hadron.gateway.work;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
-import io.hadron.client.Offer;
-import io.hadron.client.Puller;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.StageTask;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.pull.Offer;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.pipeline.TaskLines;
 import io.hadron.operations.schema.ObjectJson;
@@ -37,9 +38,9 @@ record Source<T>(
                 group.toString(),
                 MEMBER_IDLE,
                 client ->
-                        client.subscription(streamOf(client, group))
-                                .group(group.name())
-                                .puller(memory),
+                        Pulling.messages(
+                                client.subscription(streamOf(client, group)).group(group.name()),
+                                memory),
                 offer ->
                         RecordJson.forWriting(false)
                                 .of(offer.content())
@@ -59,7 +60,7 @@ record Source<T>(
         return new Source<>(
                 "Pipeline/" + pipeline + "/" + stage,
                 MEMBER_IDLE,
-                client -> client.stage(pipeline, stage).puller(memory),
+                client -> Pulling.tasks(client.stage(pipeline, stage), memory),
                 offer -> new TaskLines(false).task(offer.content()));
     }
 
@@ -67,7 +68,7 @@ record Source<T>(
         return new Source<>(
                 "Topic/" + pattern,
                 RESPONDER_IDLE,
-                client -> client.topics().puller(pattern, memory),
+                client -> Pulling.requests(client.topics(), pattern, memory),
                 offer -> TopicJson.of(offer.content(), false));
     }
 }

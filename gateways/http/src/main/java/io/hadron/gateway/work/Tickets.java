@@ -1,10 +1,10 @@
 package io.hadron.gateway.work;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.client.Claim;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.internal.pull.Claim;
 import io.hadron.gateway.route.ApiFailure;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -8,8 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
-import io.hadron.client.Offer;
-import io.hadron.client.Puller;
+import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.pull.Offer;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.gateway.TestNode;
 import io.hadron.gateway.records.ReadBuffers;
 import io.hadron.proto.ErrorCode;
@@ -76,11 +77,9 @@ class WorkLimitsTest {
         shop.publish(Collections.nCopies(8, "x".repeat(600_000)).toArray(String[]::new));
         MemoryBudget budget = new MemoryBudget(32 << 20);
         try (Puller<Message> puller =
-                shop.node()
-                        .client()
-                        .subscription(shop.name("orders"))
-                        .group("billing")
-                        .puller(new ReadBuffers(budget))) {
+                Pulling.messages(
+                        shop.node().client().subscription(shop.name("orders")).group("billing"),
+                        new ReadBuffers(budget))) {
             long others = (30 << 20) - 100_000;
             assertThat(budget.tryReserve(others)).isTrue();
             assertThatThrownBy(() -> puller.pull(1, TestNode.PATIENCE).join())

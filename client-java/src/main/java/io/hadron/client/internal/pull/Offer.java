@@ -1,5 +1,7 @@
-package io.hadron.client;
+package io.hadron.client.internal.pull;
 
+import io.hadron.client.HadronException;
+import io.hadron.client.ReadMemory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

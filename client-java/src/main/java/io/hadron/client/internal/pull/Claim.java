@@ -1,5 +1,8 @@
-package io.hadron.client;
+package io.hadron.client.internal.pull;
 
+import io.hadron.client.Event;
+import io.hadron.client.HadronException;
+import io.hadron.client.StageOutcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

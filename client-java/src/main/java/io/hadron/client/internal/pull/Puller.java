@@ -1,4 +1,4 @@
-package io.hadron.client;
+package io.hadron.client.internal.pull;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,0 +1,36 @@
+package io.hadron.client.internal;
+
+import io.hadron.client.Message;
+import io.hadron.client.ReadMemory;
+import io.hadron.client.StageBuilder;
+import io.hadron.client.StageTask;
+import io.hadron.client.SubscriptionBuilder;
+import io.hadron.client.TopicMessage;
+import io.hadron.client.Topics;
+import io.hadron.client.internal.consume.SubscriptionRequest;
+import io.hadron.client.internal.pipeline.StageRequest;
+import io.hadron.client.internal.pull.Puller;
+import io.hadron.client.internal.topic.TopicCalls;
+
+/**
+ * Opens pullers for Hadron's own modules. The builders must come from a {@link ClientRuntime}. The
+ * memory pays for each item until its offer is closed.
+ */
+public final class Pulling {
+    private Pulling() {}
+
+    /** Joins a group as a member that gets messages only on demand. */
+    public static Puller<Message> messages(SubscriptionBuilder group, ReadMemory memory) {
+        return ((SubscriptionRequest) group).puller(memory);
+    }
+
+    /** Starts a worker that gets tasks only on demand. It ends if the pipeline is deleted. */
+    public static Puller<StageTask> tasks(StageBuilder stage, ReadMemory memory) {
+        return ((StageRequest) stage).puller(memory);
+    }
+
+    /** Starts a responder with any number of open requests. It ends with its connection. */
+    public static Puller<TopicMessage> requests(Topics topics, String pattern, ReadMemory memory) {
+        return ((TopicCalls) topics).puller(pattern, memory);
+    }
+}
