@@ -39,7 +39,7 @@ const opens = (/** @type {string} */ mark) => mark === '{' || mark === '[';
 const closes = (/** @type {string} */ mark) => mark === '}' || mark === ']';
 
 /**
- * Indents a range of valid JSON. Only the space between tokens changes.
+ * Indents a range of JSON. Only the space between tokens changes.
  * @param {string} text
  * @param {number} from
  * @param {number} to
@@ -53,7 +53,7 @@ export function indentJson(text, from, to) {
     const first = text[at];
     const end = tokenEnd(text, at);
     const next = skipSpace(text, end);
-    if (closes(first)) depth--;
+    if (closes(first) && depth > 0) depth--;
     if (end > from) {
       if (previous === ',' || opens(previous) !== closes(first)) {
         const indent = '  '.repeat(Math.min(depth, DEEPEST_INDENT));

@@ -11,7 +11,9 @@ import { Text } from './text.js';
 /** @import { Content } from './bytes.js' */
 
 // A browser needs seconds to lay out megabytes of text, so a value is shown in parts of this size.
-const PART = 16_384;
+const PART = 8192;
+// A longer value opens as text, and counts as JSON by its first character.
+const LONGEST_CHECKED = 1024 * 1024;
 
 /**
  * Shows a key or a value in one line.
@@ -30,12 +32,14 @@ export function InlineValue({ value, encoding, max = 240 }) {
  */
 export function ValueView({ value, encoding, name = 'value' }) {
   const data = useMemo(() => toBytes(value ?? '', encoding), [value, encoding]);
-  const json = useMemo(() => !encoding && isJson(value ?? ''), [value, encoding]);
   const text = useMemo(() => (encoding ? new TextDecoder().decode(data) : value ?? ''), [data]);
+  const large = text.length > LONGEST_CHECKED;
+  const json = useMemo(() => !encoding && (large ? /^\s*[[{]/.test(text) : isJson(text)), [data]);
   const [wanted, setWanted] = useState({ view: '', part: 0 });
 
   const views = json ? ['JSON', 'Text', 'Hex'] : ['Text', 'Hex'];
-  const view = [wanted.view, encoding && 'Hex'].find((one) => one && views.includes(one)) ?? views[0];
+  const usual = (encoding && 'Hex') || (large ? 'Text' : views[0]);
+  const view = views.includes(wanted.view) ? wanted.view : usual;
   const parts = Math.max(1, Math.ceil((view === 'Hex' ? data : text).length / PART));
   const part = Math.min(wanted.part, parts - 1);
   const body = useMemo(() => drawPart(view, text, data, part), [view, data, part]);
