@@ -96,7 +96,7 @@ function Charts({ group }) {
   return html`
     <div class="columns">
       <${SeriesChart} title="Lag" height=${112} of=${series} lines=${[{ name: 'lag', label: 'Messages' }]} />
-      <${SeriesChart} title="Records a second" height=${112} of=${series}
-        lines=${[{ name: 'recordsOut', label: 'Out' }]} />
+      <${SeriesChart} title="Records out" height=${112} of=${series}
+        lines=${[{ name: 'recordsOut', label: 'Per second' }]} />
     </div>`;
 }

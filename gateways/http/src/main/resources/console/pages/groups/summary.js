@@ -105,7 +105,7 @@ export function GroupTable({ stream, ...rest }) {
       Create a group
     <//>`;
   const empty = html`
-    <${Empty} icon="users" text="No groups yet. Create one, or run:" action=${create}
+    <${Empty} icon="users" text="No groups yet. Create one, or run the command." action=${create}
       command=${joinCommand(stream ?? 'orders', 'workers', true)} />`;
   return html`
     <${Table} label="Groups" columns=${COLUMNS.filter(({ title }) => !stream || title !== 'Stream')}

@@ -2,7 +2,6 @@ import { useState } from 'preact/hooks';
 import { Action } from '../../kit/action.js';
 import { Command } from '../../kit/copy.js';
 import { Empty } from '../../kit/empty.js';
-import { count } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { countColumn, fullName } from '../../kit/lists.js';
 import { ObjectDocument } from '../../kit/object-document.js';
@@ -36,7 +35,7 @@ export function GroupTabs({ group }) {
   const tabs = [
     { id: 'members', label: 'Members', count: group.members, body: Members },
     { id: 'keys', label: 'Blocked keys', count: keys, body: BlockedKeys },
-    { id: 'delayed', label: 'Delayed', count: group.delayed, body: Delayed },
+    { id: 'delayed', label: 'Delayed', body: Delayed },
     { id: 'partitions', label: 'Partitions', count: partitionCount(group), body: Partitions },
     { id: 'document', label: 'Document', body: GroupDocument },
   ];
@@ -118,14 +117,14 @@ function Delayed({ group }) {
     { title: html`<span class="sr-only">Action</span>`, numeric: true, cell: (row) => cancel(placeOf(row)) },
   ];
   const empty = html`
-    <${Empty} icon="clock" text="The group has reached no delayed message. This command publishes one:"
+    <${Empty} icon="clock" text="There is no delayed message. This command publishes one:"
       command=${commandLine(['pub', streamOf(group), '--after=10m', 'hello'])} />`;
   return html`
     <${Table} label="Delayed messages" columns=${columns} rows=${data} error=${error} rowKey=${placeOf}
       href=${explanationIn(group)} empty=${empty} />
-    ${(group.delayed ?? 0) > MOST_DELAYED && html`
-      <p class="label">These are ${MOST_DELAYED} of ${count(group.delayed)}. The command lists more:</p>
-      <${Command} text=${commandLine(['group', 'delayed', name, `--limit=${group.delayed}`])} />`}`;
+    ${data?.length >= MOST_DELAYED && html`
+      <p class="label">The list ends at ${MOST_DELAYED} messages. The command lists more:</p>
+      <${Command} text=${commandLine(['group', 'delayed', name, '--limit=10000'])} />`}`;
 }
 
 /** @param {Props} props */

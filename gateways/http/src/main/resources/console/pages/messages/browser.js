@@ -112,6 +112,6 @@ function NoMessages({ stream }) {
       Publish a message
     <//>`;
   return html`
-    <${Empty} text="No messages yet. Publish one, or run:" action=${button}
+    <${Empty} text="No messages yet. Publish one, or run the command." action=${button}
       command=${commandLine(['pub', stream.replace(/^default\/(?!-)/, ''), 'hello'])} />`;
 }

@@ -28,7 +28,7 @@ export function DownloadMessages(props) {
       command=${['peek', stream, ...flags, '--count=1000000000', '-o', 'ndjson']}
       run=${download.bind(null, props)}
       done=${(/** @type {number} */ saved) => `Downloaded ${plural(saved, 'message')}`}>
-      <p>The NDJSON file has one whole message on each line, in the order of each partition.</p>
+      <p>The NDJSON file has one whole message on each line. Open transactions are left out.</p>
       <p class="muted">
         Publish it with <code>hadron pub --ndjson</code>. For more than ${bytes(MOST_BYTES)}, use the command.
       </p>

@@ -34,7 +34,7 @@ export default function StreamList() {
   const rows = useMemo(() => streams.data && matching(streams.data, search), [streams.data, search]);
   const columns = useMemo(() => streamColumns(groups.data), [groups.data]);
   const none = html`
-    <${Empty} icon="layers" text="No streams yet. Create one, or run:"
+    <${Empty} icon="layers" text="No streams yet. Create one, or run the command."
       action=${html`<${CreateStream} label="Create a stream" />`}
       command=${commandLine(['pub', namespace ? `${namespace}/orders` : 'orders', '--create', 'hello'])} />`;
   return html`

@@ -68,7 +68,7 @@ export default function TopicsPage() {
       onClick=${() => setSending(true)}>${label}<//>`;
   const empty = on
     ? html`
-      <${Empty} icon="radio" text="No messages yet. Send one, or run:"
+      <${Empty} icon="radio" text="No messages yet. Send one, or run the command."
         action=${sendButton('Send a message')}
         command=${commandLine(['topic', 'pub', ...operand(example), 'hello'])} />`
     : html`
