@@ -92,6 +92,7 @@ class MessageDrawerTest extends OrdersTest {
         String json = "[" + "\"0123456789abc\",".repeat(524_000) + "\"the end\"]";
         open("/streams/" + orders + "?message=" + publish(Event.record("large", json)));
 
+        press("JSON");
         press("Last part");
         assertThat(value()).containsText("the end");
         assertThat(page.locator("body").textContent().length()).isLessThan(50_000);
@@ -119,6 +120,26 @@ class MessageDrawerTest extends OrdersTest {
             assertThat(byRole(LINK, "Open the instance"))
                     .hasAttribute("href", "#/pipelines/" + space + "/fulfil/" + places.getFirst());
         }
+    }
+
+    @Test
+    void aViewerGetsTheExplanationButNoContents() {
+        ConsoleNode secured = securedNode();
+        secured.apply(
+                """
+                {kind: Stream, metadata: {name: salaries}}
+                ---
+                {kind: Group, metadata: {name: payroll}, spec: {stream: salaries}}
+                """);
+        secured.http("POST", "/streams/default/salaries/records", "private");
+        signIn(
+                secured,
+                secured.client().admin().access().createToken("clerk", List.of("viewer")).secret());
+        open(secured, "/streams/default/salaries?message=0/1&why=true");
+
+        assertThat(sideDrawer()).containsText("Not reached yet");
+        assertThat(sideDrawer()).containsText("Needs the right consume on default/salaries");
+        assertThat(sideDrawer().getByTitle("Needs the right publish")).isDisabled();
     }
 
     private Locator value() {
