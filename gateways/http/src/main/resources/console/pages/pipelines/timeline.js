@@ -86,7 +86,7 @@ export function Timeline({ instance }) {
         ${bars.map((bar) => html`
           <span class="timeline-bar ${lookOf(bar.state).tone}" role="img" style=${place(bar)}
             title=${visible(`Attempt ${bar.attempt} ${bar.text}`)}>
-            <span>${bar.attempt}</span><span>${lookOf(bar.state).word.toLowerCase()}</span>
+            <span>#${bar.attempt}</span><span>${lookOf(bar.state).word.toLowerCase()}</span>
           </span>`)}
         ${bars.length === 0 && !instance.ended && stage.waitsFor.length > 0 && html`
           <span class="timeline-note label truncate">waits for ${stage.waitsFor.join(', ')}</span>`}
