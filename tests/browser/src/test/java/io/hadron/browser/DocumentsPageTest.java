@@ -1,6 +1,7 @@
 package io.hadron.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
@@ -47,6 +48,7 @@ class DocumentsPageTest extends ActionPageTest {
         editor().press("Control+Enter");
         assertThat(page.locator(".editor-problem[data-line='5']")).containsText("partitons");
         assertThat(action("Apply")).isDisabled();
+        assertEquals(List.of(), Look.flaws(page, "documents-problem"));
         action("Line 5").click();
         page.keyboard().insertText("spec: {partitions: 2}");
         action("Plan").click();
@@ -80,6 +82,7 @@ class DocumentsPageTest extends ActionPageTest {
         assertThat(openDialog()).containsText("have changed since this plan");
         assertTrue(stored("edited").contains("6d"));
 
+        assertEquals(List.of(), Look.flaws(page, "documents-apply"));
         action("Back").click();
         action("Plan").click();
         action("Apply").click();
