@@ -1,7 +1,7 @@
 // Lines for a POSIX shell. They hold no control character but the line feed, because a terminal
 // acts on pasted control characters even inside quotes.
 
-/** @typedef {(string | false | null | undefined)[]} Words */
+/** @typedef {(string | string[] | false | null | undefined)[]} Words */
 /** @typedef {string | Uint8Array} Input */
 
 const BARE = /^[\w@%+:,./-][\w@%+=:,./-]*$/;
@@ -49,11 +49,11 @@ function pipe(input) {
 export const operand = (name) => (name.startsWith('-') ? ['--', name] : [name]);
 
 /**
- * @param {Words} words the arguments of `hadron`; empty ones are left out
+ * @param {Words} words the arguments of `hadron`; empty ones are left out, unless they are in an array
  * @param {Input} [stdin]
  */
 export function commandLine(words, stdin) {
-  return `${pipe(stdin)}hadron ${words.flatMap((word) => (word ? [quote(word)] : [])).join(' ')}`;
+  return `${pipe(stdin)}hadron ${words.flatMap((word) => word || []).map(quote).join(' ')}`;
 }
 
 /**

@@ -32,7 +32,7 @@ export function SendToTopic({ example, open, onClose }) {
     <${ActionDialog} label="Send" title="Send to a topic" wide invalid=${invalid} onClose=${onClose}
       needs=${[need('topicsSend', topic)]}
       request=${{ method: 'POST', path: path`/topics/${topic}` + (asks ? '/request' : ''), query, body }}
-      command=${['topic', asks ? 'request' : 'pub', ...flags, '--', topic, body]} stdin=${body ? undefined : '\n'}
+      command=${['topic', asks ? 'request' : 'pub', ...flags, '--', topic, [body]]}
       done=${() => `Sent to ${topic}`} result=${asks ? reply : undefined}>
       <${Field} label="Topic">
         <input class="mono" value=${typed ?? example} spellcheck=${false} onInput=${onValue(setTyped)} />
