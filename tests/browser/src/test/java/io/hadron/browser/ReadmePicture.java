@@ -25,7 +25,8 @@ class ReadmePicture extends BrowserTest {
             sell(shop, TRAFFIC);
             page.setViewportSize(1440, 960);
             open("/pipelines/shop/fulfil?state=open");
-            sell(shop, Duration.ofSeconds(8));
+            assertThat(page.locator("h1")).isVisible();
+            sell(shop, Duration.ofSeconds(12));
             assertThat(page.locator("main")).containsText(ShopScene.PARKED_ORDER);
             assertThat(page.locator(".freshness")).hasText("Live");
             page.screenshot(
