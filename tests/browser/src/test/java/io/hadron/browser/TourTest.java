@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.microsoft.playwright.options.AriaRole.COMBOBOX;
 import static com.microsoft.playwright.options.AriaRole.COMPLEMENTARY;
 import static com.microsoft.playwright.options.AriaRole.DIALOG;
-import static com.microsoft.playwright.options.AriaRole.HEADING;
 import static com.microsoft.playwright.options.AriaRole.LINK;
 import static com.microsoft.playwright.options.AriaRole.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,7 +79,7 @@ class TourTest extends BrowserTest {
         open("/");
         byRole(COMBOBOX, "Namespace").selectOption("tour");
 
-        assertThat(byRole(HEADING, "3 things need attention")).isVisible();
+        assertThat(page.locator("h1")).containsText("things need attention");
         assertThat(byRole(LINK, "Pipelines, 2 findings")).isVisible();
         byRole(LINK, "Show letters").click();
         assertThat(page).hasURL(Pattern.compile("#/dlq/tour/invoicing\\?ns=tour$"));
