@@ -6,7 +6,8 @@ import io.hadron.proto.frame.FrameException;
 /** Receives the pushes of one channel. Called on the event loop. */
 public interface ChannelHandler {
     /**
-     * Returns false to drop a push before memory is allocated for it. Only a client that skips
+     * Returns false to drop the payload of a push before memory is allocated for it. {@link
+     * #pushed} then gets the header alone, unless the channel is closed. Only a client that skips
      * frames asks, and only for large ones.
      */
     default boolean admits(int frameBytes) {

@@ -35,6 +35,10 @@ final class FrameReader {
     private Screen screen = (channel, bytes) -> true;
     private @Nullable SkipSink skips;
     private int toSkip;
+
+    /** The payload of a refused push. It is skipped once the header is read. */
+    private int refusedBytes;
+
     private int maxBytes;
     private int frameBytes = -1;
     private byte[] target = new byte[4];
@@ -55,7 +59,7 @@ final class FrameReader {
         skips = listener;
     }
 
-    /** Also drops the large pushes that the screen refuses, once frames are skipped. */
+    /** Passes the pushes that the screen refuses on without payload, once frames are skipped. */
     void screenPushes(Screen value) {
         screen = value;
     }
@@ -87,6 +91,8 @@ final class FrameReader {
             target = new byte[4];
             filled = 0;
             frameBytes = -1;
+            toSkip = refusedBytes;
+            refusedBytes = 0;
             sink.frame(frame);
         }
     }
@@ -102,17 +108,29 @@ final class FrameReader {
             return;
         }
         long correlation = ByteBuffer.wrap(target).getLong(FrameLayout.CORRELATION);
-        if (target[FrameLayout.KIND] != FrameKind.PUSH.number()
-                || screen.admits(correlation, length())) {
-            if (length() <= maxBytes) {
-                keep();
-                return;
-            }
+        if (target[FrameLayout.KIND] == FrameKind.PUSH.number()
+                && !screen.admits(correlation, length())) {
+            keepHeader();
+        } else if (length() <= maxBytes) {
+            keep();
+        } else {
             listener.skipped(correlation, length());
+            toSkip = length() - FrameLayout.MIN_LENGTH;
+            target = new byte[4];
+            filled = 0;
         }
-        toSkip = length() - FrameLayout.MIN_LENGTH;
-        target = new byte[4];
-        filled = 0;
+    }
+
+    /** The checksum covers neither length nor payload, so the shorter frame stays valid. */
+    private void keepHeader() throws FrameException {
+        ByteBuffer prefix = ByteBuffer.wrap(target);
+        int kept =
+                Math.min(
+                        length(),
+                        FrameLayout.MIN_LENGTH + prefix.getInt(FrameLayout.HEADER_LENGTH));
+        refusedBytes = length() - kept;
+        prefix.putInt(FrameLayout.LENGTH, kept);
+        keep();
     }
 
     private int length() {

@@ -24,6 +24,9 @@ final class PulledTasks extends PullChannel {
     private final PullBuffer<StageTask> buffer;
     private final boolean nodePulls;
 
+    /** True while a push arrives that is too large to read. Event loop only. */
+    private boolean oversized;
+
     PulledTasks(StageSession session, PullBuffer<StageTask> buffer, boolean nodePulls) {
         this.lane = session.worker.settings().lane();
         this.session = session;
@@ -52,14 +55,27 @@ final class PulledTasks extends PullChannel {
                                         ErrorCode.CONNECTION_LOST, "the channel is opened again")));
     }
 
+    boolean admits(int frameBytes) {
+        oversized = frameBytes > buffer.largestBytes();
+        return !oversized && buffer.admits(this, frameBytes);
+    }
+
     void pushed(List<ReceivedTask> tasks) {
-        for (ReceivedTask task : tasks) {
-            long bytes =
-                    Arrival.sizeOf(task.root())
-                            + task.inputs().values().stream().mapToLong(Arrival::sizeOf).sum();
-            buffer.add(new Offered(task, bytes));
+        if (oversized) {
+            // A leader ends a push after its first large task.
+            int last = tasks.size() - 1;
+            tasks.subList(0, last).forEach(task -> new Offered(task, 0).close());
+            buffer.add(new Offered(tasks.get(last), Long.MAX_VALUE));
+        } else {
+            tasks.forEach(task -> buffer.add(new Offered(task, bytesOf(task))));
         }
+        oversized = false;
         buffer.pushed(this);
+    }
+
+    private static long bytesOf(StageTask task) {
+        return Arrival.sizeOf(task.root())
+                + task.inputs().values().stream().mapToLong(Arrival::sizeOf).sum();
     }
 
     private final class Offered extends Arrival<StageTask> {

@@ -67,7 +67,7 @@ final class PullingWorker implements StageChannels.Owner, AutoCloseable {
 
     @Override
     public boolean admits(StageSession from, int frameBytes) {
-        return buffer.admits(Objects.requireNonNull(sessions.get(from.partition)), frameBytes);
+        return Objects.requireNonNull(sessions.get(from.partition)).admits(frameBytes);
     }
 
     @Override

@@ -39,9 +39,7 @@ final class StageChannels {
 
         default void opened(StageSession session, boolean nodePulls) {}
 
-        /**
-         * The pipeline or the stage is missing, or a task is too large. The channels go on trying.
-         */
+        /** The pipeline or the stage is missing. The channels go on trying. */
         default void refused(HadronException why) {}
     }
 
@@ -207,9 +205,6 @@ final class StageChannels {
             closing = true;
             owner.forbidden(error);
         } else {
-            if (error.code() == ErrorCode.RECORD_TOO_LARGE) {
-                refuse(error);
-            }
             wait.meets(error, Wait.NO_LIMIT);
         }
     }

@@ -1,5 +1,6 @@
 package io.hadron.client.internal.pipeline;
 
+import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.internal.cluster.Calls;
@@ -141,6 +142,10 @@ final class StageSession implements ChannelHandler {
         List<ReceivedTask> tasks = new ArrayList<>(push.getTasksCount());
         for (TaskHead head : push.getTasksList()) {
             TaskShape shape = push.getShapes(head.getShape());
+            if (frame.payloadBytes() == 0) {
+                tasks.add(new ReceivedTask(this, head, shape, emptyRoot(head), Map.of()));
+                continue;
+            }
             Message root =
                     SingleRecords.read(
                             SingleRecords.next(payload),
@@ -158,6 +163,12 @@ final class StageSession implements ChannelHandler {
                     new ReceivedTask(this, head, shape, root, Collections.unmodifiableMap(inputs)));
         }
         worker.owner.run(this, tasks);
+    }
+
+    /** Stands for an event that was not admitted. Reports need only its place. */
+    private Message emptyRoot(TaskHead head) {
+        ByteBuffer empty = SingleRecords.write(0, Event.record(null, ""), List.of());
+        return SingleRecords.read(empty, pipeline.getInput(), partition, head.getOffset());
     }
 
     /** Queues a report. Any thread. */

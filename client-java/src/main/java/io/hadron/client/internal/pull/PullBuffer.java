@@ -34,9 +34,6 @@ public final class PullBuffer<T> implements Puller<T> {
     private static final long SHORTEST_WAIT_MS = 200;
     private static final long REPEAT_MS = 2_000;
 
-    /** A smaller push is read in any case, so that its items can go back one by one. */
-    private static final int LARGE_PUSH_BYTES = 256 << 10;
-
     /** A pull that is not full waits this long for the other partitions. */
     private static final long GATHER_MS = 20;
 
@@ -146,19 +143,13 @@ public final class PullBuffer<T> implements Puller<T> {
         }
     }
 
-    /** Pays for a large push before it is read. Returns false if it must be dropped. */
+    /** Pays for a push before it is read. Returns false if its items will go back unread. */
     public boolean admits(PullChannel channel, int frameBytes) {
-        if (frameBytes < LARGE_PUSH_BYTES) {
-            return true;
-        }
-        if (isOpen() && memory.tryTake(frameBytes)) {
+        channel.unpaid = !isOpen() || !memory.tryTake(frameBytes);
+        if (!channel.unpaid) {
             arriving.put(channel, frameBytes);
-            return true;
         }
-        channel.skipped();
-        lackedMemory = true;
-        pushed(channel);
-        return false;
+        return !channel.unpaid;
     }
 
     private void arrived(PullChannel channel) {
@@ -175,6 +166,7 @@ public final class PullBuffer<T> implements Puller<T> {
 
     /** Keeps an item of a push, or gives it back. */
     public void add(Arrival<T> item) {
+        lackedMemory |= item.channel.unpaid;
         if (!hasRoom()) {
             giveBack(item);
         } else if (item.pay(memory)) {
@@ -194,6 +186,7 @@ public final class PullBuffer<T> implements Puller<T> {
     /** Follows the last item of a push. */
     public void pushed(PullChannel channel) {
         arrived(channel);
+        channel.unpaid = false;
         channel.asked = false;
         if (lackedMemory && items.isEmpty()) {
             failPulls(overloaded());

@@ -18,6 +18,9 @@ public abstract class PullChannel {
      */
     boolean demanding;
 
+    /** True while a push arrives whose payload has found no memory. Event loop only. */
+    boolean unpaid;
+
     protected abstract boolean isOpen();
 
     /** Replaces the number of items that the node may send. Runs on the event loop. */
@@ -33,13 +36,6 @@ public abstract class PullChannel {
 
     final boolean isRetired() {
         return retired;
-    }
-
-    /** Notes a push that was dropped unread. Only the end of the channel returns its items. */
-    final void skipped() {
-        hold();
-        retire();
-        finished();
     }
 
     final void hold() {

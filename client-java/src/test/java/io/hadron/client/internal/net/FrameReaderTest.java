@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.proto.frame.FrameCodec;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.FrameKind;
+import io.hadron.proto.wire.Delivery;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -69,6 +70,25 @@ class FrameReaderTest {
                 reader.read(all.readSlice(Math.min(step, all.readableBytes())));
             }
             assertThat(seen).containsExactly(1L, -2L, -3L, 4L);
+        }
+    }
+
+    @Test
+    void aRefusedPushKeepsItsHeader() throws Exception {
+        Delivery header = Delivery.newBuilder().setDelivery(7).build();
+        ByteBuffer push = ByteBuffer.allocate(FrameCodec.headBytes(header) + 9_000);
+        FrameCodec.write(push, FrameKind.PUSH, null, 1, header, 9_000);
+        for (int step : new int[] {1, 7, 100_000}) {
+            List<Frame> seen = new ArrayList<>();
+            FrameReader reader = new FrameReader(20_000, bytes -> seen.add(Frame.of(bytes)));
+            reader.skipLarger((correlation, bytes) -> {});
+            reader.screenPushes((channel, bytes) -> !seen.isEmpty());
+            ByteBuf all = Unpooled.wrappedBuffer(push.array(), push.array());
+            while (all.isReadable()) {
+                reader.read(all.readSlice(Math.min(step, all.readableBytes())));
+            }
+            assertThat(seen).extracting(Frame::payloadBytes).containsExactly(0, 9_000);
+            assertThat(seen.get(0).header(Delivery.parser())).isEqualTo(header);
         }
     }
 

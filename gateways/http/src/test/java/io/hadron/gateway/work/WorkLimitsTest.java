@@ -5,9 +5,13 @@ import static io.hadron.gateway.work.Shop.ACK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.client.Event;
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
+import io.hadron.client.StageHandler;
+import io.hadron.client.StageOutcome;
 import io.hadron.client.internal.Pulling;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
@@ -18,6 +22,7 @@ import io.hadron.server.gateway.MemoryBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class WorkLimitsTest {
@@ -69,6 +74,50 @@ class WorkLimitsTest {
                                 .asText())
                 .contains("orders/0/");
         assertThat(shop.one(shop.group()).get("value").asText().length()).isEqualTo(8_000_000);
+    }
+
+    @Test
+    void aTaskAbove8MibFailsItsAttemptAndEndsNoTicket() {
+        Shop shop = Shop.open("", "");
+        List<String> parts = IntStream.range(0, 13).mapToObj(i -> "part" + i).toList();
+        shop.node()
+                .apply(
+                        shop.namespace(),
+                        """
+                        kind: Pipeline
+                        metadata: {name: fulfil}
+                        spec:
+                          input: orders
+                          stages:
+                            - {name: split, timeout: 1h, outputs: %s}
+                            - {name: charge, timeout: 1h, retry: {maxAttempts: 1}, dependencies: %s}
+                        """
+                                .formatted(
+                                        parts.stream()
+                                                .map("{name: %s, stream: out}"::formatted)
+                                                .toList(),
+                                        parts.stream().map("split."::concat).toList()));
+        StageHandler split =
+                task -> {
+                    Event part =
+                            Event.record(
+                                    null, "x".repeat(Integer.parseInt(task.root().valueText())));
+                    StageOutcome.Done done = StageOutcome.done();
+                    for (String name : parts) {
+                        done = done.output(name, part);
+                    }
+                    return done;
+                };
+        JsonNode held;
+        try (var _ = shop.node().client().stage(shop.name("fulfil"), "split").handle(split)) {
+            shop.publish("1");
+            held = shop.one(shop.stage());
+            shop.publish("1000000");
+            shop.http().post(shop.stage() + "wait=60s").error(413);
+            shop.publish("2");
+            assertThat(shop.one(shop.stage()).at("/root/value").asText()).isEqualTo("2");
+        }
+        assertThat(shop.settle(held, ACK)).isEqualTo("OK");
     }
 
     @Test
