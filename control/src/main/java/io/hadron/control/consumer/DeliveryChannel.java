@@ -263,7 +263,8 @@ final class DeliveryChannel {
         long to = deliver.ranges().getLast().to();
         if (pulls()) {
             feed.push(
-                    header.setAside(true).build(), SentBatches.alone(batches, from, to, pullBytes));
+                    header.setAside(true).build(),
+                    SentBatches.alone(batches, from, to, pullBytes, feed.pendingBytes()));
             return;
         }
         boolean aside = sent.isAside(batches, to - from);

@@ -23,6 +23,9 @@ final class SentBatches {
     /** Each excerpt checks the whole batch, so more of them cost more than sending the batch. */
     private static final int EXCERPTS_PER_BATCH = 16;
 
+    /** Excerpts are copies on the heap, and hundreds of groups may pull one batch at once. */
+    private static final int PENDING_EXCERPT_BYTES = 256 << 10;
+
     /** The base offset of the whole batch that the consumer has kept, or -1. */
     private long kept = -1;
 
@@ -62,19 +65,26 @@ final class SentBatches {
     /**
      * Returns the payload for a consumer that keeps no batch, without the batches above its limit.
      * Takes over a reference of each batch.
+     *
+     * @param pendingBytes the bytes that wait for the consumer's socket
      */
-    static List<Payload> alone(List<StoredBatch> batches, long from, long to, long largestBytes) {
+    static List<Payload> alone(
+            List<StoredBatch> batches, long from, long to, long largestBytes, long pendingBytes) {
+        long room = Math.max(SMALL_BATCH_BYTES, PENDING_EXCERPT_BYTES - pendingBytes);
         List<Payload> payload = new ArrayList<>(batches.size());
         for (StoredBatch batch : batches) {
             if (batch.payload().size() > largestBytes) {
                 batch.payload().release();
                 continue;
             }
-            boolean partly = from > batch.baseOffset() || to <= batch.lastOffset();
-            Payload excerpt =
-                    partly && batch.payload().size() > SMALL_BATCH_BYTES
-                            ? excerpt(batch, from, to)
-                            : null;
+            long records = batch.lastOffset() - batch.baseOffset() + 1;
+            long wanted = Math.min(to, batch.lastOffset() + 1) - Math.max(from, batch.baseOffset());
+            long bytes = batch.payload().size();
+            boolean pays =
+                    wanted < records
+                            && bytes > SMALL_BATCH_BYTES
+                            && bytes * wanted / records <= room;
+            Payload excerpt = pays ? excerpt(batch, from, to, room) : null;
             payload.add(excerpt == null ? batch.payload() : excerpt);
         }
         return payload;
@@ -82,8 +92,13 @@ final class SentBatches {
 
     /** Releases the batch if it returns an excerpt. */
     private static @Nullable Payload excerpt(StoredBatch batch, long from, long to) {
+        return excerpt(batch, from, to, Long.MAX_VALUE);
+    }
+
+    private static @Nullable Payload excerpt(
+            StoredBatch batch, long from, long to, long mostBytes) {
         ByteBuffer bytes = BatchExcerpt.of(BatchView.of(batch.payload().bytes(), 0), from, to);
-        if (bytes == null) {
+        if (bytes == null || bytes.remaining() > mostBytes) {
             return null;
         }
         batch.payload().release();

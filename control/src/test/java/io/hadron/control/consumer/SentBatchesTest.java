@@ -79,6 +79,15 @@ class SentBatchesTest {
     }
 
     @Test
+    void aPullerWithABusySocketGetsOnlySmallCopies() {
+        List<StoredBatch> batch = List.of(batch(0, Compression.NONE));
+        Payload shared = batch.getFirst().payload();
+        assertThat(SentBatches.alone(batch, 0, 100, 1 << 20, 0)).doesNotContain(shared);
+        assertThat(SentBatches.alone(batch, 0, 100, 1 << 20, 1 << 20)).containsExactly(shared);
+        assertThat(SentBatches.alone(batch, 0, 1, 1 << 20, 1 << 20)).doesNotContain(shared);
+    }
+
+    @Test
     void aCompressedBatchStaysWhole() {
         assertThat(push(300, 302, batch(200, Compression.LZ4))).hasSize(RECORDS);
     }
