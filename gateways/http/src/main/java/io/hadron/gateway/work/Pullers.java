@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pullers of a node: one for each client and source, while receives or tickets use it.
@@ -29,6 +30,10 @@ final class Pullers implements AutoCloseable {
         private final CompletableFuture<Puller<T>> puller = new CompletableFuture<>();
         private final Caller caller;
         private final Duration idle;
+
+        /** Held only while there are users, so that an idle puller takes no place in the pool. */
+        private @Nullable Caller lease;
+
         private int users;
         private long usedNanos;
 
@@ -49,20 +54,36 @@ final class Pullers implements AutoCloseable {
 
         void retain() {
             synchronized (Pullers.this) {
-                users++;
+                if (users++ == 0) {
+                    lease = caller.retain();
+                    lease.onEnd(_ -> {
+                        var _ = close();
+                    });
+                }
             }
         }
 
         void release() {
             synchronized (Pullers.this) {
-                users--;
                 usedNanos = System.nanoTime();
+                if (--users == 0) {
+                    endLease();
+                }
+            }
+        }
+
+        private void endLease() {
+            synchronized (Pullers.this) {
+                if (lease != null) {
+                    lease.close();
+                    lease = null;
+                }
             }
         }
 
         private CompletableFuture<Void> close() {
             return puller.thenAcceptAsync(Puller::close, Thread::startVirtualThread)
-                    .whenComplete((_, _) -> caller.close());
+                    .whenComplete((_, _) -> endLease());
         }
     }
 
@@ -92,13 +113,10 @@ final class Pullers implements AutoCloseable {
             if (known != null) {
                 var _ = known.close();
             }
-            fresh = new Shared<>(caller.retain(), source.idle());
+            fresh = new Shared<>(caller, source.idle());
             fresh.retain();
             open.put(key, fresh);
         }
-        fresh.caller.onEnd(_ -> {
-            var _ = fresh.close();
-        });
         var _ = fresh.puller.completeAsync(() -> source.open().apply(key.client), Runnable::run);
         return fresh;
     }

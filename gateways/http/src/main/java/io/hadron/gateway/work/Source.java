@@ -27,8 +27,8 @@ record Source<T>(
         Duration idle,
         Function<HadronClient, Puller<T>> open,
         Function<Offer<T>, ObjectNode> json) {
-    /** An idle member holds no messages, so it may stay for the next receive. */
-    private static final Duration MEMBER_IDLE = Duration.ofSeconds(10);
+    /** An idle member holds no messages, and shows the findings that somebody polls. */
+    private static final Duration MEMBER_IDLE = Duration.ofMinutes(1);
 
     /** An idle responder delays the answer NO_RESPONDER. */
     private static final Duration RESPONDER_IDLE = Duration.ofSeconds(1);
