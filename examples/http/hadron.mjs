@@ -64,6 +64,28 @@ async function receive(source, most) {
 }
 
 /**
+ * Returns the number of confirmed verdicts. Repeats those that did not reach their node.
+ * @param {object[]} verdicts
+ */
+async function settle(verdicts) {
+  let confirmed = 0;
+  for (let open = verdicts; open.length > 0; ) {
+    /** @type {{result: string}[]} */
+    const results = await post('/settle', JSON.stringify(open));
+    for (const result of results) {
+      if (result.result === 'OK') confirmed += 1;
+      else if (result.result !== 'UNAVAILABLE') console.error('the work may come again:', result);
+    }
+    open = open.filter((_, i) => results[i]?.result === 'UNAVAILABLE');
+    if (open.length > 0) {
+      console.error("a ticket's node was not reached; trying again");
+      await new Promise((resolve) => setTimeout(resolve, 500));
+    }
+  }
+  return confirmed;
+}
+
+/**
  * Settles each item with the verdict of `handle`. A program argument limits their number.
  * @template T
  * @param {string} source
@@ -84,11 +106,6 @@ export async function serve(source, most, handle) {
         verdicts.push({ ticket: item.ticket, retryAfter: '10s', reason: String(error) });
       }
     }
-    /** @type {{result: string}[]} */
-    const results = await post('/settle', JSON.stringify(verdicts));
-    for (const result of results) {
-      if (result.result === 'OK') left -= 1;
-      else console.error('the work may come again:', result);
-    }
+    left -= await settle(verdicts);
   }
 }

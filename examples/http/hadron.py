@@ -59,6 +59,24 @@ def receive(source: str, most: int) -> list[Json]:
         return []
 
 
+def settle(verdicts: list[Json]) -> int:
+    """Returns the number of confirmed verdicts. Repeats those that did not reach their node."""
+    confirmed = 0
+    while verdicts:
+        sent, verdicts = verdicts, []
+        for verdict, result in zip(sent, post("/settle", json.dumps(sent))):
+            if result["result"] == "OK":
+                confirmed += 1
+            elif result["result"] == "UNAVAILABLE":
+                verdicts.append(verdict)
+            else:
+                print(f"the work may come again: {result}", file=sys.stderr)
+        if verdicts:
+            print("a ticket's node was not reached; trying again", file=sys.stderr)
+            time.sleep(0.5)
+    return confirmed
+
+
 def serve(source: str, most: int, handle: Callable[[Json], Json]) -> None:
     """Settles each item with the verdict of `handle`. A program argument limits their number."""
     left = int(sys.argv[1]) if len(sys.argv) > 1 else sys.maxsize
@@ -71,8 +89,4 @@ def serve(source: str, most: int, handle: Callable[[Json], Json]) -> None:
                 print(f"attempt {item['attempt']} failed: {error!r}", file=sys.stderr)
                 verdict = {"retryAfter": "10s", "reason": repr(error)}
             verdicts.append({"ticket": item["ticket"], **verdict})
-        for result in post("/settle", json.dumps(verdicts)):
-            if result["result"] == "OK":
-                left -= 1
-            else:
-                print(f"the work may come again: {result}", file=sys.stderr)
+        left -= settle(verdicts)

@@ -56,7 +56,8 @@ class ExamplesTest {
             assertThat(output(programs.get(1)))
                     .contains("503", "billed order 1", "billed order 2", "billed order 3");
             assertThat(output(programs.get(2)))
-                    .contains("charged order 1", "charged order 2", "charged order 3");
+                    .contains(
+                            "not reached", "charged order 1", "charged order 2", "charged order 3");
         } finally {
             programs.forEach(Process::destroyForcibly);
             proxy.stop(0);
@@ -105,6 +106,14 @@ class ExamplesTest {
             byte[] body = exchange.getRequestBody().readAllBytes();
             if (refused.add(exchange.getRequestURI().getPath())) {
                 exchange.sendResponseHeaders(refused.size() % 2 == 1 ? 429 : 503, -1);
+                return;
+            }
+            // The worker settles one ticket at a time.
+            if (new String(body, StandardCharsets.UTF_8).contains("outputs")
+                    && refused.add("outputs")) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody()
+                        .write("[{\"result\":\"UNAVAILABLE\"}]".getBytes(StandardCharsets.UTF_8));
                 return;
             }
             Http http = node.http("");
