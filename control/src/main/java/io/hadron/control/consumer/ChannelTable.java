@@ -10,6 +10,7 @@ import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.ConsumerLimits;
 import io.hadron.core.consumer.ConsumerOutcome;
+import io.hadron.core.consumer.DeliveryPlan;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.ErrorCode;
@@ -252,6 +253,22 @@ public final class ChannelTable {
                 channel.awaitSocket(wake);
             }
         }
+    }
+
+    /**
+     * Abandons a plan for a pulling member whose socket is full, and returns true then. Thousands
+     * of demands may share a connection. Answering them at once would close it, with all its
+     * leases.
+     */
+    boolean postpone(DeliveryPlan plan) {
+        DeliveryChannel channel = byMember.get(plan.member());
+        if (channel == null || !channel.postponeDemand()) {
+            return false;
+        }
+        leader.abandon(plan);
+        leader.step(new ConsumerInput.Demanded(channel.group(), channel.member(), 0));
+        channel.awaitSocket(wake);
+        return true;
     }
 
     void learnRecordSize(List<StoredBatch> batches) {

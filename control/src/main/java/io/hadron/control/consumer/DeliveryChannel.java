@@ -40,6 +40,8 @@ final class DeliveryChannel {
     /** The credit of a member that pulls, until it is passed on. Settlements do not add to it. */
     private long demand;
 
+    private int passedDemand;
+
     private long allowance;
     private long passed;
 
@@ -95,6 +97,7 @@ final class DeliveryChannel {
     void grant(int credit) {
         if (pulls()) {
             demand = Math.clamp(credit, 0, MAX_CREDIT);
+            passedDemand = 0;
         } else {
             allowance = Math.clamp(allowance + credit, 0, MAX_CREDIT);
         }
@@ -121,9 +124,9 @@ final class DeliveryChannel {
         long window =
                 Math.clamp(Math.min(CONGESTED_BYTES, quota) / Math.max(1, recordBytes), 1, most);
         if (pulls()) {
-            int wanted = (int) Math.min(demand, window);
+            passedDemand = (int) Math.min(demand, window);
             demand = 0;
-            return wanted;
+            return passedDemand;
         }
         long portion = Math.min(allowance, window - passed);
         if (portion <= 0 || (portion < window / 2 && passed > 0)) {
@@ -132,6 +135,15 @@ final class DeliveryChannel {
         allowance -= portion;
         passed += portion;
         return (int) portion;
+    }
+
+    /** Takes a passed demand back if the socket has filled since. Returns true if it did. */
+    boolean postponeDemand() {
+        if (!pulls() || !isCongested()) {
+            return false;
+        }
+        demand = Math.max(demand, passedDemand);
+        return true;
     }
 
     /** Portions under a quota are small, so the client may settle nothing before the next one. */

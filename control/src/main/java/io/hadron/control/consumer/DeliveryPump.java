@@ -81,6 +81,9 @@ final class DeliveryPump {
     }
 
     private void serve(DeliveryPlan plan) {
+        if (channels.postpone(plan)) {
+            return;
+        }
         Intent undecided = partition.intents().undecidedAt(plan.ranges().first());
         // A group that is ordered by key must read the keys of new records before it parks them.
         if (undecided != null && !(plan.fresh() && leader.machine().needsKeys(plan))) {
@@ -153,6 +156,11 @@ final class DeliveryPump {
     }
 
     private void deliver(DeliveryPlan plan, List<StoredBatch> batches) {
+        // The socket may have filled during the read.
+        if (channels.postpone(plan)) {
+            batches.forEach(batch -> batch.payload().release());
+            return;
+        }
         channels.learnRecordSize(batches);
         if (leader.machine().needsKeys(plan) || KeyAndDelayReader.hasDelays(batches)) {
             // Other partitions may have used the room while this one was reading.

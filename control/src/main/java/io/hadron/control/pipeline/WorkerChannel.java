@@ -28,6 +28,7 @@ import java.util.List;
  */
 public final class WorkerChannel {
     private static final long SOCKET_BYTES = 1 << 20;
+    private static final long CONGESTED_BYTES = 8 << 20;
     private static final long PUSH_BYTES = 256 << 10;
     private static final long RETRY_MS = 100;
 
@@ -111,6 +112,12 @@ public final class WorkerChannel {
                         tasks.forEach(task -> unreadable(task, failure));
                         goOn();
                     });
+            return;
+        }
+        if (worker.pulls() && feed.pendingBytes() > CONGESTED_BYTES) {
+            // All partitions may have read from disk for the same demand.
+            tasks.reversed().forEach(outgoing::addFirst);
+            feed.onWritable(wake);
             return;
         }
         if (!tasks.isEmpty()) {

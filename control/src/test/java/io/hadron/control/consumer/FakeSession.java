@@ -10,6 +10,7 @@ import io.hadron.proto.wire.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,9 @@ public final class FakeSession {
     public final Map<Long, Failure> failures = new ConcurrentHashMap<>();
     public final List<MessageLite> pushes = new CopyOnWriteArrayList<>();
     final AtomicInteger endedChannels = new AtomicInteger();
+
+    /** While this is incomplete, the first push fills the socket. */
+    volatile CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
 
     <T extends MessageLite> Reply<T> reply(long id) {
         return Reply.of(
@@ -52,12 +56,12 @@ public final class FakeSession {
 
             @Override
             public long pendingBytes() {
-                return 0;
+                return reading.isDone() || pushes.isEmpty() ? 0 : Integer.MAX_VALUE;
             }
 
             @Override
             public void onWritable(Runnable action) {
-                action.run();
+                var _ = reading.thenRun(action);
             }
 
             @Override

@@ -44,6 +44,10 @@ public final class Worker {
         return crew.pipeline.paused;
     }
 
+    public boolean pulls() {
+        return pulls;
+    }
+
     void demand(int tasks) {
         pulls = true;
         window = tasks;

@@ -2,6 +2,7 @@ package io.hadron.client.internal.pull;
 
 import io.hadron.client.internal.cluster.Lane;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -84,6 +85,8 @@ final class Demand {
 
     private void spread() {
         timer = null;
+        // Only the first partitions answer if their items fill the socket.
+        Collections.shuffle(channels);
         List<PullChannel> free =
                 channels.stream().filter(each -> !each.asked && each.isOpen()).toList();
         free.forEach(channel -> ask(channel, 1 + (missing - 1) / free.size()));

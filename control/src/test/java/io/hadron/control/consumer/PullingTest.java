@@ -1,0 +1,42 @@
+package io.hadron.control.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.core.consumer.GroupSettings;
+import io.hadron.core.model.Backoff;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.partition.AckLevel;
+import io.hadron.storage.memory.MemoryDisk;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class PullingTest {
+    private static final ObjectId GROUP = new ObjectId(9);
+
+    @Test
+    void demandsWaitForAFullSocketAndAreNotLost() throws InterruptedException {
+        FakeDirectory groups = new FakeDirectory();
+        groups.groups.put(
+                GROUP, new GroupSettings(100_000, 10, Backoff.DEFAULT, null, 0, 1_000_000));
+        try (PartitionBench bench = new PartitionBench(new MemoryDisk(), groups, 1)) {
+            bench.until(() -> bench.consumers.machine().groups().contains(GROUP));
+            for (int channel = 100; channel < 105; channel++) {
+                pullTwo(bench, channel);
+            }
+            bench.session.reading = new CompletableFuture<>();
+            bench.produce(10, 1_000, AckLevel.MAJORITY, 0);
+            bench.until(() -> bench.session.delivered() > 0);
+            assertThat(bench.session.delivered()).isEqualTo(2);
+
+            bench.session.reading.complete(null);
+            bench.until(() -> bench.session.delivered() == 10);
+        }
+    }
+
+    private static void pullTwo(PartitionBench bench, long channel) {
+        ChannelTable table = bench.consumers.channels();
+        var joining = new ChannelTable.Joining("m", 0, true, true, 1 << 20);
+        bench.on(() -> table.grant(table.open(bench.session.channel(channel), GROUP, joining), 2));
+        bench.until(() -> bench.session.answered(channel));
+    }
+}
