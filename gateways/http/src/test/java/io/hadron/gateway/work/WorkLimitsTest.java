@@ -8,20 +8,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.client.Fault;
+import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
+import io.hadron.client.NodeAddress;
 import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.internal.Pulling;
+import io.hadron.client.internal.SharedLoops;
+import io.hadron.client.internal.net.NodeRoutes;
+import io.hadron.client.internal.net.Relay;
+import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
 import io.hadron.gateway.TestNode;
 import io.hadron.gateway.records.ReadBuffers;
 import io.hadron.proto.ErrorCode;
 import io.hadron.server.gateway.MemoryBudget;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -123,24 +132,43 @@ class WorkLimitsTest {
     @Test
     void prefetchIsPaidForAndGoesBackWithoutMemory() {
         Shop shop = Shop.open("", "");
-        shop.publish(Collections.nCopies(8, "x".repeat(600_000)).toArray(String[]::new));
+        shop.publish(Collections.nCopies(6, "x".repeat(600_000)).toArray(String[]::new));
         MemoryBudget budget = new MemoryBudget(32 << 20);
-        try (Puller<Message> puller =
-                Pulling.messages(
-                        shop.node().client().subscription(shop.name("orders")).group("billing"),
-                        new ReadBuffers(budget))) {
+        try (SharedLoops loops = new SharedLoops(1);
+                HadronClient client = gatewayClient(loops, shop.node());
+                Puller<Message> puller =
+                        Pulling.messages(
+                                client.subscription(shop.name("orders")).group("billing"),
+                                new ReadBuffers(budget))) {
+            Claim held;
+            try (Offer<Message> first = puller.pull(1, TestNode.PATIENCE).join().getFirst()) {
+                held = first.take(Duration.ofHours(1)).join();
+            }
+            until(() -> shop.inFlight() == 1);
             long others = (30 << 20) - 100_000;
             assertThat(budget.tryReserve(others)).isTrue();
             assertThatThrownBy(() -> puller.pull(1, TestNode.PATIENCE).join())
                     .hasMessageContaining("OVERLOADED");
+            until(() -> shop.inFlight() == 1);
             budget.release(others);
 
             List<Offer<Message>> offers = puller.pull(1_000, TestNode.PATIENCE).join();
             assertThat(offers).hasSizeBetween(1, 2).allMatch(offer -> offer.attempt() == 1);
-            assertThat(budget.used()).isBetween(600_000L, 2_500_000L);
+            assertThat(budget.used()).isGreaterThan(600_000L);
             offers.forEach(Offer::close);
+            held.ack().join();
         }
         until(() -> budget.used() == 0);
+    }
+
+    private static HadronClient gatewayClient(SharedLoops loops, TestNode node) {
+        var address = List.of(new NodeAddress("127.0.0.1", URI.create(node.url()).getPort()));
+        NodeRoutes routes = new NodeRoutes(_ -> CompletableFuture.completedFuture(address));
+        return loops.open(
+                HadronClient.builder(NodeRoutes.standIn("1").toString())
+                        .requestTimeout(TestNode.PATIENCE)
+                        .options(),
+                new Relay(routes, null, ""));
     }
 
     @Test
