@@ -102,7 +102,7 @@ class GroupReceiveTest {
     void pauseAndSeekReachPrefetchedMessages() {
         Shop shop = Shop.open("partitions: 4", "");
         shop.publishToEach(4);
-        JsonNode held = shop.one(shop.group());
+        JsonNode held = shop.one(shop.group() + "lease=1h&");
         shop.admin().pause(shop.name("billing"));
         shop.expectNothing(shop.group());
         shop.admin().resume(shop.name("billing"));

@@ -23,6 +23,7 @@ import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
 import io.hadron.gateway.TestNode;
 import io.hadron.gateway.records.ReadBuffers;
+import io.hadron.gateway.route.ApiFailure;
 import io.hadron.proto.ErrorCode;
 import io.hadron.server.gateway.MemoryBudget;
 import java.net.URI;
@@ -169,6 +170,17 @@ class WorkLimitsTest {
                         .requestTimeout(TestNode.PATIENCE)
                         .options(),
                 new Relay(routes, null, ""));
+    }
+
+    @Test
+    void aNodeHasPlacesFor10000Tickets() {
+        Tickets tickets = new Tickets("1");
+        assertThat(tickets.reserve(9_999) + tickets.reserve(5)).isEqualTo(10_000);
+        assertThatThrownBy(tickets::room)
+                .isInstanceOfSatisfying(
+                        ApiFailure.class, full -> assertThat(full.status()).isEqualTo(429));
+        tickets.free(3);
+        assertThat(tickets.room()).isEqualTo(3);
     }
 
     @Test

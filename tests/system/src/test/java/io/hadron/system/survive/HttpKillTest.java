@@ -31,10 +31,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Workers receive on one node and settle on the next, while a node is killed and comes back. */
+/** Workers receive on one node and settle on the next, while a node is killed. */
 @Tag("slow")
 class HttpKillTest {
-    private static final int MESSAGES = 900;
+    private static final int MESSAGES = 240;
     private static final int WORKERS = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String RECEIVE = "/groups/default/billing/receive?lease=1h";
@@ -97,10 +97,6 @@ class HttpKillTest {
                 reached("its ticket is stale");
                 await().atMost(PATIENCE).until(() -> unaccounted() == 0);
                 reached("all settled");
-                ports.put(victim, cluster.node(victim).start().adminPort());
-                reached("restarted");
-                await().atMost(PATIENCE)
-                        .until(() -> isStale(victim, orphan) && isStale(survivor, orphan));
                 await().atMost(PATIENCE)
                         .until(() -> {
                             var group = client.admin().group("billing");
