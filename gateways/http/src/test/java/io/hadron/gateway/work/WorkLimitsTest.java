@@ -89,7 +89,7 @@ class WorkLimitsTest {
     @Test
     void aTaskAbove8MibFailsItsAttemptAndEndsNoTicket() {
         Shop shop = Shop.open("", "");
-        List<String> parts = IntStream.range(0, 13).mapToObj(i -> "part" + i).toList();
+        List<String> parts = IntStream.range(0, 7).mapToObj(i -> "part" + i).toList();
         shop.node()
                 .apply(
                         shop.namespace(),
@@ -99,14 +99,15 @@ class WorkLimitsTest {
                         spec:
                           input: orders
                           stages:
-                            - {name: split, timeout: 1h, outputs: %s}
-                            - {name: charge, timeout: 1h, retry: {maxAttempts: 1}, dependencies: %s}
+                            - {name: a, timeout: 1h, outputs: %1$s}
+                            - {name: b, timeout: 1h, outputs: %1$s}
+                            - {name: charge, timeout: 1h, retry: {maxAttempts: 1}, dependencies: %2$s}
                         """
                                 .formatted(
                                         parts.stream()
                                                 .map("{name: %s, stream: out}"::formatted)
                                                 .toList(),
-                                        parts.stream().map("split."::concat).toList()));
+                                        parts.stream().map("a.%1$s, b.%1$s"::formatted).toList()));
         StageHandler split =
                 task -> {
                     Event part =
@@ -119,7 +120,8 @@ class WorkLimitsTest {
                     return done;
                 };
         JsonNode held;
-        try (var _ = shop.node().client().stage(shop.name("fulfil"), "split").handle(split)) {
+        try (var _ = shop.node().client().stage(shop.name("fulfil"), "a").handle(split);
+                var _ = shop.node().client().stage(shop.name("fulfil"), "b").handle(split)) {
             shop.publish("1");
             held = shop.one(shop.stage());
             shop.publish("1000000");
