@@ -5,7 +5,6 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.HadronException.Outcome;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.frame.FrameCodec;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
@@ -27,12 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An open connection to a node, after the handshake. Used on its event loop only.
- *
- * <p>Frames are flushed at the end of the event loop's turn, so that frames written in one turn are
- * sent together.
- */
+/** An open connection to a node, after the handshake. Used on its event loop only. */
 public final class Connection {
     private static final long PING_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
@@ -40,6 +34,7 @@ public final class Connection {
     private record Pending(ReplyHandler handler, Method method, long deadlineNanos) {}
 
     private final Channel channel;
+    private final FrameWriter out;
     private final Welcome welcome;
     private final String peer;
     private final QuotaPace pace;
@@ -50,11 +45,8 @@ public final class Connection {
     private final Set<Long> givenUp = new HashSet<>();
 
     private final List<Runnable> closeActions = new ArrayList<>();
-    private final Runnable flush = this::flushNow;
 
     private long lastCorrelation;
-    private boolean flushScheduled;
-    private boolean wroteSinceBeat;
     private boolean outlivesToken;
     private long lastReadNanos = System.nanoTime();
     private long lastPingNanos = lastReadNanos;
@@ -63,6 +55,7 @@ public final class Connection {
 
     Connection(Channel channel, Welcome welcome, String peer, Slowdowns slowdowns) {
         this.channel = channel;
+        this.out = new FrameWriter(channel);
         this.welcome = welcome;
         this.peer = peer;
         this.pace = new QuotaPace(this, welcome.getPublishRate(), slowdowns);
@@ -108,7 +101,7 @@ public final class Connection {
     /** Sends a request without payload. Returns its correlation id. */
     public long request(Method method, MessageLite header, Duration timeout, ReplyHandler reply) {
         long correlation = nextCorrelation();
-        ByteBuf frame = head(FrameKind.REQUEST, method, correlation, header);
+        ByteBuf frame = out.request(method, correlation, header, List.of());
         send(correlation, method, frame, timeout, reply);
         return correlation;
     }
@@ -121,21 +114,7 @@ public final class Connection {
             Duration timeout,
             ReplyHandler reply) {
         long correlation = nextCorrelation();
-        int headBytes = FrameCodec.headBytes(header);
-        int payloadBytes = 0;
-        for (ByteBuffer part : payload) {
-            payloadBytes += part.remaining();
-        }
-        ByteBuf frame = channel.alloc().directBuffer(headBytes + payloadBytes);
-        FrameCodec.write(
-                frame.nioBuffer(0, headBytes),
-                FrameKind.REQUEST,
-                method,
-                correlation,
-                header,
-                payloadBytes);
-        frame.writerIndex(headBytes);
-        payload.forEach(frame::writeBytes);
+        ByteBuf frame = out.request(method, correlation, header, payload);
         send(correlation, method, frame, timeout, reply);
     }
 
@@ -162,7 +141,7 @@ public final class Connection {
             return;
         }
         pending.put(correlation, new Pending(reply, method, System.nanoTime() + timeout.toNanos()));
-        write(frame);
+        out.write(frame);
     }
 
     /**
@@ -188,7 +167,7 @@ public final class Connection {
      */
     public void credit(long channelId, int add) {
         if (isOpen()) {
-            write(head(FrameKind.CREDIT, null, channelId, Credit.newBuilder().setAdd(add).build()));
+            out.write(FrameKind.CREDIT, channelId, Credit.newBuilder().setAdd(add).build());
         }
     }
 
@@ -217,7 +196,7 @@ public final class Connection {
                 };
         pending.put(
                 channelId, new Pending(reply, Method.CLOSE, System.nanoTime() + timeout.toNanos()));
-        write(head(FrameKind.CLOSE, null, channelId, null));
+        out.write(FrameKind.CLOSE, channelId, null);
     }
 
     /** Closes the connection. All open requests and channels fail with this reason. */
@@ -249,7 +228,7 @@ public final class Connection {
                 if (request != null) {
                     request.handler.replied(frame);
                 } else if (givenUp.remove(frame.head().correlation())) {
-                    write(head(FrameKind.CLOSE, null, frame.head().correlation(), null));
+                    out.write(FrameKind.CLOSE, frame.head().correlation(), null);
                 }
             }
             case PUSH -> {
@@ -262,7 +241,7 @@ public final class Connection {
             case PING -> {
                 Failure told = frame.header(Failure.parser());
                 trouble = told.getCode() == 0 ? null : Failures.of(told);
-                write(head(FrameKind.PONG, null, frame.head().correlation(), null));
+                out.write(FrameKind.PONG, frame.head().correlation(), null);
                 if (told.hasQuota()) {
                     pace.heard(told.getQuota());
                 }
@@ -296,7 +275,7 @@ public final class Connection {
     /** Fails the request or the channel of a frame that was too large to keep. */
     void skipped(long correlation, HadronException why) {
         if (channels.containsKey(correlation)) {
-            write(head(FrameKind.CLOSE, null, correlation, null));
+            out.write(FrameKind.CLOSE, correlation, null);
         }
         fail(correlation, why);
     }
@@ -328,10 +307,7 @@ public final class Connection {
                                     + " ms"));
             return;
         }
-        if (!wroteSinceBeat) {
-            write(head(FrameKind.PING, null, 0, null));
-        }
-        wroteSinceBeat = false;
+        out.beat();
     }
 
     /** Returns the problem that the node reported in its last heartbeat; null = none. */
@@ -349,7 +325,7 @@ public final class Connection {
         long now = System.nanoTime();
         if (isOpen() && now - lastPingNanos > PING_GAP_NANOS) {
             lastPingNanos = now;
-            write(head(FrameKind.PING, null, 0, null));
+            out.write(FrameKind.PING, 0, null);
         }
     }
 
@@ -393,30 +369,5 @@ public final class Connection {
 
     void heard() {
         lastReadNanos = System.nanoTime();
-    }
-
-    private ByteBuf head(
-            FrameKind kind,
-            @Nullable Method method,
-            long correlation,
-            @Nullable MessageLite header) {
-        int size = FrameCodec.headBytes(header);
-        ByteBuf frame = channel.alloc().directBuffer(size, size);
-        FrameCodec.write(frame.nioBuffer(0, size), kind, method, correlation, header, 0);
-        return frame.writerIndex(size);
-    }
-
-    private void write(ByteBuf frame) {
-        wroteSinceBeat = true;
-        channel.write(frame, channel.voidPromise());
-        if (!flushScheduled) {
-            flushScheduled = true;
-            channel.eventLoop().execute(flush);
-        }
-    }
-
-    private void flushNow() {
-        flushScheduled = false;
-        channel.flush();
     }
 }
