@@ -17,9 +17,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,8 @@ public final class Json {
                                     .maxNumberLength(Integer.MAX_VALUE)
                                     .build())
                     .build();
+
+    private static final int SHORT_TEXT_BYTES = 4 << 10;
 
     private Json() {}
 
@@ -80,6 +85,16 @@ public final class Json {
     /** Parses tokens one by one, with their positions in the text. */
     public static JsonParser parser(String text) throws IOException {
         return LINES.createParser(text.toCharArray());
+    }
+
+    /** As {@link #parser(String)}, for UTF-8. A long text is not copied. */
+    public static JsonParser parser(byte[] text, int from, int to) throws IOException {
+        return to - from <= SHORT_TEXT_BYTES
+                ? LINES.createParser(new String(text, from, to - from, StandardCharsets.UTF_8))
+                : LINES.createParser(
+                        new InputStreamReader(
+                                new ByteArrayInputStream(text, from, to - from),
+                                StandardCharsets.UTF_8));
     }
 
     /** Returns the text as a JSON string. */

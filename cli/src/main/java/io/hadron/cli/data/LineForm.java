@@ -2,12 +2,10 @@ package io.hadron.cli.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import io.hadron.client.Event;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.EventJson;
 import io.hadron.operations.data.Events;
-import io.hadron.operations.data.JsonSlice;
 import io.hadron.operations.data.RecordJson;
 import java.time.Duration;
 import java.time.format.DateTimeFormatter;
@@ -94,7 +92,6 @@ final class LineForm {
     private int skipLines;
 
     private @Nullable DateTimeFormatter times;
-    private @Nullable JsonFactory parsers;
     private boolean idUsed;
 
     /** Checks the options, for this number of values on the command line. */
@@ -170,7 +167,7 @@ final class LineForm {
 
     private Event parse(byte[] line) {
         if (ndjson) {
-            return EventJson.parse(parsers(), line, 0, line.length);
+            return EventJson.parse(line);
         }
         if (separator != null) {
             return split(line, separator);
@@ -182,13 +179,6 @@ final class LineForm {
                         && line[line.length - 1] == ',';
         return Event.record(
                 (byte[]) null, arrayElement ? Arrays.copyOf(line, line.length - 1) : line);
-    }
-
-    private JsonFactory parsers() {
-        if (parsers == null) {
-            parsers = JsonSlice.parsers();
-        }
-        return parsers;
     }
 
     private static Event split(byte[] line, String at) {

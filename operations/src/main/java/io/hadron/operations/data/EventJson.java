@@ -1,10 +1,7 @@
 package io.hadron.operations.data;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Spelling;
@@ -58,34 +55,37 @@ public final class EventJson {
      */
     private static final int MOST_SMALL_FIELD_BYTES = 128 << 10;
 
-    private final JsonFactory parsers;
-    private final byte[] input;
-    private final int from;
-    private final JsonParser in;
+    private final JsonInput in;
+    private final int mostDecodedBytes;
     private final Map<String, JsonSlice> fields = new LinkedHashMap<>();
     private final List<Map.Entry<String, JsonSlice>> headers = new ArrayList<>();
 
-    private EventJson(JsonFactory parsers, byte[] input, int from, JsonParser in) {
-        this.parsers = parsers;
-        this.input = input;
-        this.from = from;
+    private EventJson(JsonInput in, int mostDecodedBytes) {
         this.in = in;
+        this.mostDecodedBytes = mostDecodedBytes;
     }
 
     public static Event parse(String text) {
-        byte[] line = utf8("value", text);
-        return parse(JsonSlice.parsers(), line, 0, line.length);
+        return parse(utf8("value", text));
     }
 
-    /** Parses one line of the input, with {@link JsonSlice#parsers}. */
-    public static Event parse(JsonFactory parsers, byte[] input, int from, int to) {
+    public static Event parse(byte[] line) {
+        return parse(line, 0, line.length, Integer.MAX_VALUE);
+    }
+
+    /** Parses a line of a request inside a node, with little memory beside the record. */
+    public static Event parseBounded(byte[] input, int from, int to) {
+        return parse(input, from, to, MOST_SMALL_FIELD_BYTES);
+    }
+
+    private static Event parse(byte[] input, int from, int to, int mostDecodedBytes) {
         if (!Utf8.isValid(input, from, to)) {
             throw new IllegalArgumentException(Events.NOT_UTF8);
         }
         // The output of sub -o json is an array with one record per line, so drop the comma.
         boolean comma = to - from > 1 && input[to - 2] == '}' && input[to - 1] == ',';
-        try (JsonParser in = parsers.createParser(input, from, to - from - (comma ? 1 : 0))) {
-            EventJson json = new EventJson(parsers, input, from, in);
+        try (JsonInput in = new JsonInput(input, from, comma ? to - 1 : to)) {
+            EventJson json = new EventJson(in, mostDecodedBytes);
             json.read();
             return json.event();
         } catch (JsonProcessingException e) {
@@ -114,7 +114,7 @@ public final class EventJson {
             in.nextToken();
             if (name.equals("headers")) {
                 readHeaders();
-            } else if (fields.put(name, part()) != null) {
+            } else if (fields.put(name, in.slice()) != null) {
                 throw new IllegalArgumentException("the field " + name + " appears twice");
             }
         }
@@ -123,12 +123,8 @@ public final class EventJson {
         }
     }
 
-    private JsonSlice part() throws IOException {
-        return JsonSlice.at(in, input, from);
-    }
-
-    private static String small(String field, JsonSlice part) {
-        if (part.length() > MOST_SMALL_FIELD_BYTES) {
+    private String small(String field, JsonSlice part) {
+        if (part.length() > mostDecodedBytes) {
             throw new IllegalArgumentException("the field " + field + " is longer than 128 KiB");
         }
         return part.text(field);
@@ -158,12 +154,12 @@ public final class EventJson {
             throw new IllegalArgumentException(
                     "a record has at most " + BatchLimits.MOST_HEADERS + " headers");
         }
-        headers.add(Map.entry(name, part()));
+        headers.add(Map.entry(name, in.slice()));
     }
 
     private RecordHeader header(String name, JsonSlice value) throws IOException {
         String field = "headers." + name;
-        JsonSlice base64 = value.field(RecordJson.BASE64, parsers);
+        JsonSlice base64 = value.field(RecordJson.BASE64);
         if (base64 != null && base64.isText()) {
             return new RecordHeader(name, base64.base64(field));
         }
@@ -202,27 +198,19 @@ public final class EventJson {
         if (exact == null || value == null) {
             return bytes("value");
         }
-        byte[] embedded = value.written();
+        byte[] embedded =
+                value.isText() && value.length() <= mostDecodedBytes
+                        ? utf8("value", Json.quoted(value.text("value")))
+                        : value.written();
         if (!exact.isText()) {
             return embedded;
         }
         byte[] text = exact.bytes(VALUE_TEXT);
         boolean same =
-                Math.max(text.length, embedded.length) > MOST_SMALL_FIELD_BYTES
-                        ? JsonSlice.sameTokens(parsers, text, embedded)
-                        : Json.parse(new String(text, StandardCharsets.UTF_8))
-                                .equals(
-                                        EventJson::compareByValue,
-                                        Json.parse(new String(embedded, StandardCharsets.UTF_8)));
+                Math.max(text.length, embedded.length) > mostDecodedBytes
+                        ? JsonSlice.sameTokens(text, embedded)
+                        : JsonTrees.same(text, embedded);
         return same ? text : embedded;
-    }
-
-    /** Returns 0 for equal values. Embedding may change the spelling of a number. */
-    private static int compareByValue(JsonNode a, JsonNode b) {
-        if (a.isNumber() && b.isNumber()) {
-            return a.decimalValue().compareTo(b.decimalValue());
-        }
-        return a.equals(b) ? 0 : 1;
     }
 
     private byte @Nullable [] bytes(String field) {
@@ -255,9 +243,9 @@ public final class EventJson {
             return rest;
         }
         List<RecordHeader> sorted = new ArrayList<>();
-        for (var name : Json.parse(small(HEADER_ORDER, order))) {
+        for (String name : JsonTrees.texts(small(HEADER_ORDER, order))) {
             for (RecordHeader header : rest) {
-                if (header.key().equals(name.asText())) {
+                if (header.key().equals(name)) {
                     sorted.add(header);
                     rest.remove(header);
                     break;

@@ -2,10 +2,8 @@ package io.hadron.operations.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
@@ -24,51 +22,12 @@ public final class JsonSlice {
     private final int to;
     private final boolean escaped;
 
-    private JsonSlice(JsonToken first, byte[] input, int from, int to, boolean escaped) {
+    JsonSlice(JsonToken first, byte[] input, int from, int to, boolean escaped) {
         this.first = first;
         this.input = input;
         this.from = from;
         this.to = to;
         this.escaped = escaped;
-    }
-
-    /**
-     * Returns a factory for one input. A factory remembers all field names, so strangers must not
-     * share one.
-     */
-    public static JsonFactory parsers() {
-        return JsonFactory.builder()
-                .disable(JsonFactory.Feature.CHARSET_DETECTION)
-                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                .streamReadConstraints(
-                        StreamReadConstraints.builder()
-                                .maxStringLength(1 << 20)
-                                .maxNumberLength(1 << 20)
-                                .build())
-                .build();
-    }
-
-    /** Returns the value at the current token of a parser that began at the index {@code base}. */
-    public static JsonSlice at(JsonParser in, byte[] input, int base) throws IOException {
-        JsonToken first = in.currentToken();
-        int from = base + (int) in.currentTokenLocation().getByteOffset();
-        if (first.isStructStart()) {
-            in.skipChildren();
-            return new JsonSlice(
-                    first, input, from, base + (int) in.currentLocation().getByteOffset(), false);
-        }
-        if (first != JsonToken.VALUE_STRING) {
-            return new JsonSlice(first, input, from, from + in.getTextLength(), false);
-        }
-        boolean escaped = false;
-        int to = from + 1;
-        for (; to < input.length && input[to] != '"'; to++) {
-            if (input[to] == '\\') {
-                escaped = true;
-                to++;
-            }
-        }
-        return new JsonSlice(first, input, from, to + 1, escaped);
     }
 
     public boolean isNull() {
@@ -93,16 +52,16 @@ public final class JsonSlice {
     }
 
     /** Returns a field of an object; null = no object, or no such field. */
-    @Nullable JsonSlice field(String name, JsonFactory parsers) throws IOException {
+    @Nullable JsonSlice field(String name) throws IOException {
         if (first != JsonToken.START_OBJECT) {
             return null;
         }
         JsonSlice found = null;
-        try (JsonParser in = parsers.createParser(input, from, length())) {
+        try (JsonInput in = new JsonInput(input, from, to)) {
             in.nextToken();
             for (String each = in.nextFieldName(); each != null; each = in.nextFieldName()) {
                 in.nextToken();
-                JsonSlice value = at(in, input, from);
+                JsonSlice value = in.slice();
                 found = each.equals(name) ? value : found;
             }
         }
@@ -132,16 +91,16 @@ public final class JsonSlice {
     }
 
     /** Compares two texts by value without building trees, so the order of fields counts. */
-    static boolean sameTokens(JsonFactory parsers, byte[] one, byte[] other) throws IOException {
-        try (JsonParser a = parsers.createParser(one);
-                JsonParser b = parsers.createParser(other)) {
+    static boolean sameTokens(byte[] one, byte[] other) throws IOException {
+        try (JsonInput a = new JsonInput(one, 0, one.length);
+                JsonInput b = new JsonInput(other, 0, other.length)) {
             a.nextToken();
             b.nextToken();
             while (a.hasCurrentToken() && b.hasCurrentToken()) {
                 boolean texts =
                         a.hasToken(JsonToken.VALUE_STRING) && b.hasToken(JsonToken.VALUE_STRING);
-                JsonSlice left = texts ? at(a, one, 0) : null;
-                JsonSlice right = texts ? at(b, other, 0) : null;
+                JsonSlice left = texts ? a.slice() : null;
+                JsonSlice right = texts ? b.slice() : null;
                 if (!texts && !sameToken(a, b)) {
                     return false;
                 }

@@ -1,6 +1,5 @@
 package io.hadron.operations.data;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -81,28 +80,14 @@ public final class RecordJson {
                 jsonValues
                         && content != null
                         && (!lazy || content.remaining() <= MOST_LAZILY_EMBEDDED);
-        byte[] value = embeds ? message.value() : null;
-        String text = value == null ? null : text(value);
-        JsonNode parsed = text == null ? null : parse(text);
-        if (text == null || parsed == null) {
+        JsonTrees.Embedded embedded = embeds ? JsonTrees.embed(message, lazy) : null;
+        if (embedded == null) {
             putBytes(node, "value", content);
             return;
         }
-        boolean oneLine = text.indexOf('\n') < 0 && text.indexOf('\r') < 0;
-        if (oneLine && !parsed.isTextual() && !parsed.isNull() && text.equals(text.strip())) {
-            node.set("value", Json.raw(text));
-        } else {
-            node.set("value", parsed);
-            node.put(EventJson.VALUE_TEXT, text);
-        }
-    }
-
-    private static @Nullable JsonNode parse(String text) {
-        try {
-            JsonNode node = Json.parse(text);
-            return node.isMissingNode() ? null : node;
-        } catch (JsonProcessingException e) {
-            return null;
+        node.set("value", embedded.json());
+        if (!embedded.exact()) {
+            putBytes(node, EventJson.VALUE_TEXT, content);
         }
     }
 

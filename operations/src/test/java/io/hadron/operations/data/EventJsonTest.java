@@ -150,4 +150,37 @@ class EventJsonTest {
         Event event = EventJson.parse("{\"value\":1,\"timestamp\":\"" + text + "\"}");
         assertThat(event.timestamp() + 15 * 60_000).isBetween(before, System.currentTimeMillis());
     }
+
+    @Test
+    void aValueKeepsItsBytesAtEachPlaceOfTheParsersBuffer() {
+        String value = "{\"ä€😀\" : [1.10, \"\\u00e4\"]}";
+        for (int length = 3_940; length < 4_000; length++) {
+            Event event =
+                    EventJson.parse(
+                            "{\"stream\":\"😀"
+                                    + "€".repeat(length)
+                                    + "\",\"value\": "
+                                    + value
+                                    + ",\"key\":-12}");
+            assertThat(event.value()).asString(StandardCharsets.UTF_8).isEqualTo(value);
+            assertThat(event.key()).asString(StandardCharsets.UTF_8).isEqualTo("-12");
+        }
+    }
+
+    @Test
+    void onlyANodeLimitsTheFieldsOfALine() {
+        String large = "7".repeat(1_100_000);
+        byte[] line =
+                ("{\"value\":" + large + ",\"id\":" + large + "}").getBytes(StandardCharsets.UTF_8);
+        assertThat(EventJson.parse(line).value()).hasSize(large.length());
+        assertThatThrownBy(() -> EventJson.parseBounded(line, 0, line.length))
+                .hasMessageContaining("id is longer");
+    }
+
+    @Test
+    void anEditedTextLosesItsNeedlessEscapes() {
+        assertThat(EventJson.parse("{\"value\":\"\\u00e4\",\"valueText\":\"1\"}").value())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("\"ä\"");
+    }
 }

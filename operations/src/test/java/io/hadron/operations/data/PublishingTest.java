@@ -26,9 +26,7 @@ class PublishingTest {
     private static EventSource lines(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return EventSource.of(
-                new LineReader(new ByteArrayInputStream(bytes), 100),
-                true,
-                line -> EventJson.parse(JsonSlice.parsers(), line, 0, line.length));
+                new LineReader(new ByteArrayInputStream(bytes), 100), true, EventJson::parse);
     }
 
     @Test

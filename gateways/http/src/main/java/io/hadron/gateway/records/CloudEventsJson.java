@@ -1,8 +1,8 @@
 package io.hadron.gateway.records;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.hadron.client.Event;
+import io.hadron.operations.data.JsonInput;
 import io.hadron.operations.data.JsonSlice;
 import io.hadron.operations.data.Utf8;
 import io.hadron.proto.batch.BatchLimits;
@@ -29,7 +29,7 @@ final class CloudEventsJson implements Body {
     @Override
     public void forEach(Sink sink) {
         int number = 1;
-        try (JsonParser in = JsonSlice.parsers().createParser(text)) {
+        try (JsonInput in = new JsonInput(text, 0, text.length)) {
             require(
                     Utf8.isValid(text, 0, text.length),
                     "the body is not UTF-8; other bytes go into data_base64");
@@ -52,18 +52,19 @@ final class CloudEventsJson implements Body {
         }
     }
 
-    private Map<String, JsonSlice> fields(JsonParser in) throws IOException {
+    private Map<String, JsonSlice> fields(JsonInput in) throws IOException {
         require(in.hasToken(JsonToken.START_OBJECT), "not a JSON object");
         Map<String, JsonSlice> fields = new LinkedHashMap<>();
-        long begin = in.currentLocation().getByteOffset();
+        long bytes = 0;
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String name = in.currentName();
             in.nextToken();
-            require(fields.put(name, JsonSlice.at(in, text, 0)) == null, name + " appears twice");
+            JsonSlice value = in.slice();
+            require(fields.put(name, value) == null, name + " appears twice");
             require(fields.size() <= BatchLimits.MOST_HEADERS, "it has too many attributes");
-            beforeRecord.accept(in.currentLocation().getByteOffset() - begin);
+            bytes += name.length() + value.length();
+            beforeRecord.accept(bytes);
         }
-        beforeRecord.accept(in.currentLocation().getByteOffset() - begin);
         fields.values().removeIf(JsonSlice::isNull);
         return fields;
     }

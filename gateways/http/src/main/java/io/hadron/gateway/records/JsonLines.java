@@ -1,19 +1,16 @@
 package io.hadron.gateway.records;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import io.hadron.client.Event;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.EventJson;
 import io.hadron.operations.data.EventSource;
-import io.hadron.operations.data.JsonSlice;
 import java.util.function.LongConsumer;
 
 /** NDJSON: one record in each line that is not blank. */
 final class JsonLines implements Body {
     private final byte[] text;
     private final LongConsumer beforeRecord;
-    private final JsonFactory parsers = JsonSlice.parsers();
 
     /** The listener gets the size of each line before it is parsed. */
     JsonLines(byte[] text, LongConsumer beforeRecord) {
@@ -48,7 +45,7 @@ final class JsonLines implements Body {
     private Event parse(int number, int from, int to) {
         beforeRecord.accept(to - from);
         try {
-            return EventJson.parse(parsers, text, from, to);
+            return EventJson.parseBounded(text, from, to);
         } catch (IllegalArgumentException | ArithmeticException e) {
             if (String.valueOf(e.getMessage()).endsWith("text after the object")) {
                 throw new OperationFailure(
