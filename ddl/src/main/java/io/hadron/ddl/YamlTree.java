@@ -27,9 +27,6 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
  * The YAML reader of documents and settings. Builds trees with positions from the parser's events.
  */
 public final class YamlTree {
-    private static final LoadSettings SETTINGS =
-            LoadSettings.builder().setLabel("ddl").setCodePointLimit(DdlLimits.MAX_BYTES).build();
-
     private final ParserImpl parser;
     private final String file;
     private final int linesBefore;
@@ -38,7 +35,14 @@ public final class YamlTree {
     private int parts;
 
     private YamlTree(SourceFile source, int linesBefore, boolean strict) {
-        this.parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, source.text()));
+        // The engine copies an unfinished word at each refill: a small buffer takes quadratic time.
+        LoadSettings settings =
+                LoadSettings.builder()
+                        .setLabel("ddl")
+                        .setCodePointLimit(DdlLimits.MAX_BYTES)
+                        .setBufferSize(Math.max(1024, source.text().length() / 8))
+                        .build();
+        this.parser = new ParserImpl(settings, new StreamReader(settings, source.text()));
         this.file = source.name();
         this.linesBefore = linesBefore;
         this.strict = strict;
