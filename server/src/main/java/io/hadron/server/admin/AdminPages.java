@@ -5,7 +5,11 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.server.config.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The pages for probes and monitoring. */
 public final class AdminPages {
@@ -22,6 +26,10 @@ public final class AdminPages {
             /api/v1/  the HTTP API; /api/v1/openapi.json describes it
             """;
 
+    /** Apart from the API's budget, since metrics matter most while that is full. */
+    private static final long MOST_UNREAD_BYTES = 16 << 20;
+
+    private final AtomicLong unreadBytes = new AtomicLong();
     private final Supplier<Readiness> readiness;
     private final Supplier<String> metrics;
     private final PageGuard guard;
@@ -63,11 +71,24 @@ public final class AdminPages {
                         ? header.substring(BEARER.length()).strip()
                         : "";
         InetSocketAddress client = exchange.client();
-        guard.refusal(token, HostPort.inAddress(client.getHostString()) + ":" + client.getPort())
-                .join()
-                .map(AdminPages::refused)
-                .orElseGet(() -> page(exchange.path()))
-                .sendTo(exchange);
+        Optional<Failure> refusal =
+                guard.refusal(
+                                token,
+                                HostPort.inAddress(client.getHostString()) + ":" + client.getPort())
+                        .join();
+        if (refusal.isPresent()) {
+            refused(refusal.get()).sendTo(exchange);
+            return;
+        }
+        switch (exchange.path()) {
+            case "/" -> Page.text(200, INDEX).sendTo(exchange);
+            case "/metrics" -> sendMetrics(exchange);
+            default ->
+                    Page.text(
+                                    404,
+                                    "no such page; the pages are / /health /ready /metrics /console/ /api/v1/\n")
+                            .sendTo(exchange);
+        }
     }
 
     private static Page refused(Failure failure) {
@@ -82,19 +103,27 @@ public final class AdminPages {
                 : Page.text(503, failure.getMessage() + "\n" + failure.getAdvice() + "\n");
     }
 
-    private Page page(String path) {
-        return switch (path) {
-            case "/" -> Page.text(200, INDEX);
-            case "/metrics" -> new Page(200, METRICS, scrape());
-            default ->
-                    Page.text(
-                            404,
-                            "no such page; the pages are / /health /ready /metrics /console/ /api/v1/\n");
-        };
+    private void sendMetrics(Exchange exchange) throws IOException {
+        byte[] text = scrape();
+        if (text == null) {
+            Page.text(429, "other clients have not read their metrics yet; try again\n")
+                    .sendTo(exchange);
+            return;
+        }
+        try {
+            exchange.respond(200, new Page(200, METRICS, "").headers(), text);
+        } finally {
+            unreadBytes.addAndGet(-text.length);
+        }
     }
 
-    /** One at a time, so that scrapes take at most one processor. */
-    private synchronized String scrape() {
-        return metrics.get();
+    /** One at a time, so that scrapes take at most one processor; null = no memory. */
+    private synchronized byte @Nullable [] scrape() {
+        if (unreadBytes.get() >= MOST_UNREAD_BYTES) {
+            return null;
+        }
+        byte[] text = metrics.get().getBytes(StandardCharsets.UTF_8);
+        unreadBytes.addAndGet(text.length);
+        return text;
     }
 }

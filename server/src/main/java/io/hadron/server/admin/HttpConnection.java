@@ -75,12 +75,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         // The decoder accounts for one head. A client may ask again just before the last exchange
         // ends.
         if (waiting.size() >= MAX_WAITING
-                || (!waiting.isEmpty() && !exchange.tryReserve(size(request)))) {
+                || (!waiting.isEmpty() && !reserveAhead(exchange, request))) {
             channel.close();
             return;
         }
         arriving = request.decoderResult().isSuccess() ? body : null;
         waiting.add(new Asked(exchange, body));
+    }
+
+    /** The caller of a waiting request is unknown, so it gets none of the budget's second half. */
+    private boolean reserveAhead(Exchange exchange, HttpRequest request) {
+        return limits.memory().used() < limits.memory().limit() / 2
+                && exchange.tryReserve(size(request));
     }
 
     private static long size(HttpRequest request) {

@@ -34,6 +34,7 @@ class GatewayPortTest {
     private final AtomicInteger serving = new AtomicInteger();
     private final Semaphore events = new Semaphore(0);
     private final List<Socket> sockets = new ArrayList<>();
+    private volatile String metrics = "figures";
     private AdminServer server;
 
     private final class Fake implements HttpGateway {
@@ -76,7 +77,7 @@ class GatewayPortTest {
         AdminPages pages =
                 new AdminPages(
                         () -> Readiness.READY,
-                        () -> "figures",
+                        () -> metrics,
                         (_, _) -> CompletableFuture.completedFuture(Optional.empty()));
         NodePorts ports = new NodePorts(ConfigLoader.parse("test", "admin: {port: 0}"));
         server =
@@ -210,6 +211,28 @@ class GatewayPortTest {
         }
         assertThat(answered).isBetween(100, 200);
         assertThat(rest(send("GET /health HTTP/1.0\r\n\r\n"))).endsWith("ok\n");
+    }
+
+    @Test
+    void unreadMetricsShareALimit() throws IOException {
+        start(32, NEVER, NEVER);
+        String request = "GET /metrics HTTP/1.0\r\n\r\n";
+        metrics = "x".repeat(40 << 20);
+        try (Socket stalled = send(request)) {
+            assertThat(head(stalled)).startsWith("HTTP/1.1 200");
+            metrics = "figures";
+            assertThat(head(send(request))).startsWith("HTTP/1.1 429");
+        }
+        until(() -> rest(send(request)).endsWith("figures"));
+    }
+
+    @Test
+    void requestsThatAreSentAheadLeaveHalfOfTheMemory() throws IOException {
+        start(32, NEVER, NEVER);
+        assertThat(head(announce("/api/echo", MAX_BODY))).startsWith("HTTP/1.1 100");
+        String request = "GET /health HTTP/1.1\r\n\r\n";
+        assertThat(isAnswered(send(request.repeat(3)))).isFalse();
+        assertThat(isAnswered(send(request))).isTrue();
     }
 
     private boolean isAnswered(Socket socket) {
