@@ -1,6 +1,8 @@
 package io.hadron.client.internal.topic;
 
 import io.hadron.client.Event;
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Failures;
 import io.hadron.client.internal.net.SingleRecords;
@@ -55,13 +57,15 @@ public final class TopicRules {
                 BatchBuilder.singleRecordBound(
                         key == null ? 0 : key.length, value == null ? 0 : value.length, headers);
         if (bound > TopicNames.MAX_BATCH_BYTES) {
-            throw Failures.of(
-                    ErrorCode.RECORD_TOO_LARGE,
-                    "a topic message of "
-                            + bound
-                            + " bytes, "
-                            + TopicNames.MAX_BATCH_BYTES
-                            + " are allowed");
+            throw HadronException.of(
+                    Fault.of(
+                                    ErrorCode.RECORD_TOO_LARGE,
+                                    "a topic message of "
+                                            + bound
+                                            + " bytes, "
+                                            + TopicNames.MAX_BATCH_BYTES
+                                            + " are allowed")
+                            .withAdvice("Split the message, or publish it to a stream."));
         }
         return (int) bound;
     }
