@@ -42,6 +42,9 @@ public final class PublishRoutes {
 
     private static final long TRANSACTION_RECORD_BYTES = 80;
 
+    /** The batch, the calls and the node's state for each partition of a transaction. */
+    private static final long TRANSACTION_PARTITION_BYTES = 2 << 10;
+
     private final Publishers publishers;
 
     public PublishRoutes(MemoryBudget budget) {
@@ -163,6 +166,8 @@ public final class PublishRoutes {
         long buffer =
                 Math.min(TRANSACTION_BUFFER, 2 * upload.heapBytes()) - upload.paidBatchBytes();
         charge(request, Math.max(0, buffer) + TRANSACTION_RECORD_BYTES * upload.count());
+        int partitions = request.admin().metadata(List.of(stream)).getFirst().partitions().size();
+        charge(request, TRANSACTION_PARTITION_BYTES * Math.min(partitions, upload.count()));
         Committed committed =
                 request.client()
                         .inTransaction(

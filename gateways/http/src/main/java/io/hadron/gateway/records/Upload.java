@@ -8,6 +8,9 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.Events;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.server.gateway.HttpExchange;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +45,7 @@ public final class Upload {
 
     private record Numbered(int number, Event event) {}
 
+    private final HttpExchange exchange;
     private final LongConsumer charge;
     private final UnaryOperator<Event> parameters;
     private final boolean hasId;
@@ -54,6 +58,7 @@ public final class Upload {
 
     /** Reads the body. The function takes memory until the request ends, or throws. */
     public Upload(Request request, LongConsumer charge) {
+        this.exchange = request.exchange();
         this.charge = charge;
         this.parameters = parameters(request);
         this.hasId = request.has(ID);
@@ -128,6 +133,10 @@ public final class Upload {
         count = 0;
         heapBytes = 0;
         forEach((number, event) -> {
+            // A client that has timed out sends its request again, and the work would pile up.
+            if (count > 0 && !exchange.isOpen()) {
+                throw new UncheckedIOException(new ClosedChannelException());
+            }
             if (++count > 1 && hasId) {
                 throw OperationFailure.usage(
                         "id names one record", "Give each record its own field id.");
@@ -173,7 +182,11 @@ public final class Upload {
     /** Passes the records to the sink, until it returns false. */
     void forEach(Body.Sink sink) {
         if (kept == null) {
-            body.forEach((number, event) -> sink.take(number, parameters.apply(event)));
+            TimeSlice slice = new TimeSlice();
+            body.forEach((number, event) -> {
+                slice.pauseIfSpent();
+                return sink.take(number, parameters.apply(event));
+            });
             return;
         }
         for (Numbered one : kept) {
