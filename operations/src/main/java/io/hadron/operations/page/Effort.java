@@ -2,6 +2,7 @@ package io.hadron.operations.page;
 
 import io.hadron.client.ReadMemory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -10,6 +11,8 @@ public final class Effort {
     private static final long MOST_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long MOST_READ_BYTES = 64L << 20;
     private static final long MOST_HELD_BYTES = 8L << 20;
+    private static final int HOLD_RETRIES = 100;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final ReadMemory memory;
     private final LongSupplier nanoClock;
@@ -31,16 +34,43 @@ public final class Effort {
         this.begunNanos = nanoClock.getAsLong();
     }
 
+    /**
+     * Returns the memory for batches. It leaves room for a copy, or parallel pages would each hold
+     * a batch and none could finish.
+     */
     ReadMemory memory() {
-        return memory;
+        return new ReadMemory() {
+            @Override
+            public int largestBatch() {
+                return memory.largestBatch();
+            }
+
+            @Override
+            public boolean tryTake(long bytes) {
+                long copy = Math.min(bytes, MOST_HELD_BYTES);
+                boolean taken = memory.tryTake(bytes + copy);
+                memory.give(taken ? copy : 0);
+                return taken;
+            }
+
+            @Override
+            public void give(long bytes) {
+                memory.give(bytes);
+            }
+        };
     }
 
     void read(long bytes) {
         readBytes += bytes;
     }
 
+    /** Waits a little for the memory of a page's first record. */
     boolean tryHold(long bytes) {
         boolean taken = memory.tryTake(bytes);
+        for (int i = 0; !taken && heldBytes == 0 && i < HOLD_RETRIES && isWanted(); i++) {
+            LockSupport.parkNanos(RETRY_NANOS);
+            taken = memory.tryTake(bytes);
+        }
         heldBytes += taken ? bytes : 0;
         return taken;
     }

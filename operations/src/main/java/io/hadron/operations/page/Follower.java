@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Follower implements AutoCloseable {
     private static final int BUFFER_BYTES = 512 << 10;
+
+    /** A header of a few bytes becomes several objects, which stay until the caller has read it. */
+    private static final long HEADER_BYTES = 192;
+
+    private static final int FREE_HEADERS = 64;
 
     private final Call call;
     private final Selection selection;
@@ -38,6 +44,8 @@ public final class Follower implements AutoCloseable {
     private final Map<Integer, Deque<Range>> unread = new TreeMap<>();
 
     private @Nullable Reader reader;
+    private long headerBytes;
+    private boolean starved;
 
     /** Fixes the position. */
     public Follower(Call call, Selection selection, ReadMemory memory) {
@@ -87,10 +95,21 @@ public final class Follower implements AutoCloseable {
      * time.
      */
     public @Nullable JsonNode poll(Duration wait, RecordJson records) {
+        if (starved) {
+            starved = false;
+            LockSupport.parkNanos(wait.toNanos());
+        }
         long deadline = System.nanoTime() + wait.toNanos();
         do {
+            releaseHeaders();
             Message message = read(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             if (message == null) {
+                return null;
+            }
+            if (!tryHoldHeaders(message)) {
+                // The cursor has not moved, so the next reader brings the record again.
+                close();
+                starved = true;
                 return null;
             }
             if (pass(message)
@@ -99,6 +118,20 @@ public final class Follower implements AutoCloseable {
             }
         } while (System.nanoTime() - deadline < 0);
         return null;
+    }
+
+    private boolean tryHoldHeaders(Message message) {
+        long bytes = HEADER_BYTES * Math.max(0, message.headers().size() - FREE_HEADERS);
+        boolean taken = bytes == 0 || memory.tryTake(bytes);
+        headerBytes = taken ? bytes : 0;
+        return taken;
+    }
+
+    private void releaseHeaders() {
+        if (headerBytes > 0) {
+            memory.give(headerBytes);
+            headerBytes = 0;
+        }
     }
 
     private @Nullable Message read(Duration wait) {
@@ -173,6 +206,7 @@ public final class Follower implements AutoCloseable {
 
     @Override
     public void close() {
+        releaseHeaders();
         if (reader != null) {
             reader.close();
             reader = null;

@@ -97,7 +97,8 @@ public final class PageSearch {
                 open.add(scan);
             }
         }
-        if (!hasMemory && !moved) {
+        // An empty page would look like an empty stream to a caller that ignores the cursor.
+        if (records.isEmpty() && (!hasMemory || !effort.isWanted())) {
             throw HadronException.of(
                     Fault.of(
                             ErrorCode.OVERLOADED,

@@ -3,6 +3,7 @@ package io.hadron.operations.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
@@ -15,13 +16,16 @@ import io.hadron.operations.LocalCall;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.RecordCopy;
 import io.hadron.operations.data.RecordFilter;
+import io.hadron.operations.data.RecordJson;
 import io.hadron.proto.batch.Compression;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -149,5 +153,53 @@ class PageSearchTest {
                 .isInstanceOfSatisfying(
                         OperationFailure.class,
                         failure -> assertThat(failure.kind()).isEqualTo(FailureKind.USAGE));
+    }
+
+    @Test
+    void batchesLeaveRoomForTheCopyOfARecord() {
+        Effort effort = new Effort(new SmallMemory(), () -> 0, () -> true);
+        assertThat(Stream.generate(() -> effort.memory().tryTake(30_000)).limit(3))
+                .containsExactly(true, true, false);
+        assertThat(effort.tryHold(30_000)).isTrue();
+    }
+
+    @Test
+    void aFollowerWaitsForTheMemoryOfManyHeaders() {
+        try (LocalCall call = LocalCall.start()) {
+            fill(call, 0, 0, Compression.NONE);
+            Event event = Event.record("k", "v");
+            for (int i = 0; i < 400; i++) {
+                event = event.header("h" + i, "");
+            }
+            try (Publisher publisher = call.client().publisher(STREAM)) {
+                publisher.publish(event);
+            }
+            SmallMemory memory = new SmallMemory();
+            memory.tryTake(50_000);
+            Selection all =
+                    new Selection(
+                            STREAM,
+                            null,
+                            StartAt.first(),
+                            null,
+                            RecordFilter.ALL,
+                            RecordCopy.WHOLE);
+            try (Follower follower = new Follower(call, all, memory)) {
+                Supplier<JsonNode> next =
+                        () -> follower.poll(Duration.ofMillis(10), new RecordJson(false));
+                while (memory.refusals.get() == 0) {
+                    assertThat(next.get()).isNull();
+                }
+                memory.give(50_000);
+                assertThat(
+                                Stream.generate(next)
+                                        .filter(Objects::nonNull)
+                                        .findFirst()
+                                        .orElseThrow()
+                                        .path("headers"))
+                        .hasSize(400);
+            }
+            assertThat(memory.used).isZero();
+        }
     }
 }

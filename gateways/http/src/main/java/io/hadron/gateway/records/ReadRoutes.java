@@ -29,6 +29,7 @@ public final class ReadRoutes {
     private static final String EVENTS = "text/event-stream";
     private static final String NO_CURSOR = "none";
     private static final int MOST_RECORDS = 1_000;
+    private static final int MOST_PARTITIONS_AT_ONCE = 10_000;
     private static final Duration MEMORY_WAIT = Duration.ofSeconds(6);
 
     /** The buffers of an event stream, and both ends of a partition's channel. */
@@ -71,6 +72,7 @@ public final class ReadRoutes {
                     "jsonValues", "Embeds JSON values of up to 128 KiB instead of quoting them.");
 
     private final MemoryBudget budget;
+    private final PartitionTurns turns = new PartitionTurns(MOST_PARTITIONS_AT_ONCE, MEMORY_WAIT);
 
     /**
      * Bytes for the fixed parts of followers. Without this bound they would leave no room for their
@@ -114,8 +116,14 @@ public final class ReadRoutes {
                         .answerHeader(
                                 "Hadron-Expired",
                                 "The wanted offsets that were already deleted, if any.")
-                        .handle(request ->
-                                request.accepts(EVENTS) ? follow(request) : read(request)));
+                        .handle(this::answer));
+    }
+
+    private Answer answer(Request request) throws InterruptedException {
+        int partitions =
+                request.admin().metadata(List.of(request.stream())).getFirst().partitions().size();
+        return turns.run(
+                partitions, () -> request.accepts(EVENTS) ? follow(request) : read(request));
     }
 
     private static Selection selection(Request request, StartAt otherwise, String cursor) {

@@ -3,6 +3,7 @@ package io.hadron.gateway.records;
 import static io.hadron.gateway.records.TestStream.event;
 import static io.hadron.gateway.records.TestStream.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.PublisherOptions;
@@ -10,6 +11,7 @@ import io.hadron.client.Transaction;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.Reply;
 import io.hadron.gateway.TestNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -129,5 +131,31 @@ class ReadTest {
         assertThat(cut.path("value").asText()).isEqualTo("a€");
         assertThat(cut.path("valueBytes").asInt()).isEqualTo(10);
         assertThat(stream.get("preview=10").ok().get(0).has("cut")).isFalse();
+    }
+
+    @Test
+    void embeddedValuesKeepTheirText() {
+        TestStream stream = TestStream.of("");
+        String text = "a😀".repeat(3_000);
+        stream.add(0, "[ \"" + text + "\"]");
+        stream.add(0, "[\n\"" + text + "\",1.10]");
+        Reply reply = stream.get("jsonValues=true");
+        assertThat(reply.text())
+                .contains("\"value\":[ \"" + text + "\"],\"headers\"", ",1.10],\"valueText\"");
+        assertThat(reply.ok().at("/1/value/0").asText()).isEqualTo(text);
+        assertThat(reply.ok().at("/1/valueText").asText()).isEqualTo("[\n\"" + text + "\",1.10]");
+    }
+
+    @Test
+    void wideReadsTakeTurnsAndNarrowOnesPass() throws InterruptedException {
+        PartitionTurns turns = new PartitionTurns(10, Duration.ZERO);
+        turns.run(
+                9,
+                () -> {
+                    assertThatCode(() -> turns.run(1, () -> true)).doesNotThrowAnyException();
+                    return assertThatCode(() -> turns.run(2, () -> true))
+                            .hasMessageContaining("too many partitions");
+                });
+        assertThat(turns.run(11, () -> "alone")).isEqualTo("alone");
     }
 }
