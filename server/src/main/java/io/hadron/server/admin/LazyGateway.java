@@ -6,13 +6,24 @@ import io.hadron.server.gateway.HttpGateway;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts the gateway at its first request, so that a node without HTTP clients does not pay for it.
  */
 public final class LazyGateway implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LazyGateway.class);
+    private static final int PLACES = Integer.MAX_VALUE;
+    private static final long LAST_ANSWERS_SECONDS = 3;
+
+    /** Each running request holds a place. */
+    private final Semaphore places = new Semaphore(PLACES);
+
     private final boolean enabled;
     private volatile @Nullable Supplier<Optional<HttpGateway>> starter;
     private volatile @Nullable HttpGateway started;
@@ -48,10 +59,14 @@ public final class LazyGateway implements AutoCloseable {
         if (gateway == null && enabled) {
             gateway = start();
         }
-        if (gateway == null) {
+        if (gateway == null || !places.tryAcquire()) {
             refusal(exchange.path()).sendTo(exchange);
-        } else {
+            return;
+        }
+        try {
             gateway.serve(exchange);
+        } finally {
+            places.release();
         }
     }
 
@@ -89,6 +104,20 @@ public final class LazyGateway implements AutoCloseable {
         }
         if (gateway != null) {
             gateway.close();
+            awaitAnswers();
+        }
+    }
+
+    /** The answer to an interrupted publish has the receipts of the records that are stored. */
+    private void awaitAnswers() {
+        try {
+            if (!places.tryAcquire(PLACES, LAST_ANSWERS_SECONDS, TimeUnit.SECONDS)) {
+                LOG.info(
+                        "stopping with {} unanswered HTTP requests",
+                        PLACES - places.availablePermits());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
