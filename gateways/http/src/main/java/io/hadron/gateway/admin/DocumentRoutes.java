@@ -26,7 +26,7 @@ final class DocumentRoutes {
     /** The node's limit for one change set. */
     private static final int MAX_BYTES = 4 << 20;
 
-    /** The parser keeps an object for each line. */
+    /** The parser keeps an object for each line, and for each item of a list in brackets. */
     private static final int LINE_BYTES = 56;
 
     private static final Param<String> NAMESPACE =
@@ -131,7 +131,8 @@ final class DocumentRoutes {
                 && request.mediaType().equals("application/x-www-form-urlencoded")) {
             throw OperationFailure.usage("the documents have lost their line ends", advice);
         }
-        request.charge(lines * LINE_BYTES);
+        long items = text.chars().filter(character -> character == ',').count();
+        request.charge((lines + items) * LINE_BYTES);
         return List.of(new SourceFile("body", text));
     }
 }

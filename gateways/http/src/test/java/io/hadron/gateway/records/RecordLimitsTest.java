@@ -171,4 +171,9 @@ class RecordLimitsTest {
             }
         }
     }
+
+    @Test
+    void documentsPayForTheItemsOfTheirLists() {
+        TestNode.open().http().post("/plan", "[" + "a,".repeat(600_000) + "]").error(413);
+    }
 }
