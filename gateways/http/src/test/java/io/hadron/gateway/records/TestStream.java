@@ -8,6 +8,7 @@ import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.gateway.Reply;
 import io.hadron.gateway.TestNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,8 +40,15 @@ record TestStream(TestNode node, String namespace) {
         return "/streams/" + name() + "/records?" + query;
     }
 
+    /** Repeats a read that may have met its time limit, since that shortens the page. */
     Reply get(String query) {
-        return node.http().get(path(query));
+        for (int attempt = 1; ; attempt++) {
+            long begun = System.nanoTime();
+            Reply reply = node.http().get(path(query));
+            if (attempt == 3 || Duration.ofNanos(System.nanoTime() - begun).toSeconds() < 5) {
+                return reply;
+            }
+        }
     }
 
     Reply post(String query, String value) {

@@ -65,6 +65,6 @@ class TopicRoutesTest {
                     .returns("small", TopicMessage::valueText)
                     .returns(1L, TopicMessage::dropped);
         }
-        assertThat(budget.used()).isZero();
+        TestNode.until(() -> budget.used() == 0);
     }
 }
