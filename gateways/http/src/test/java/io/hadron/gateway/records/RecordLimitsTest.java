@@ -16,6 +16,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.Reply;
+import io.hadron.gateway.TestNode;
 import io.hadron.gateway.route.Route;
 import io.hadron.proto.batch.Compression;
 import io.hadron.server.gateway.MemoryBudget;
