@@ -23,8 +23,7 @@ public record Deadline(long nanos) {
      * Begins a question that changes nothing, on a thread of its own. The client alone would retry
      * it until its request timeout.
      *
-     * @return waits for the answer; it fails as UNAVAILABLE at this deadline, and interrupts the
-     *     question
+     * @return waits for the answer; it fails as UNAVAILABLE at this deadline
      */
     public <T> Supplier<T> begin(Supplier<T> question) {
         FutureTask<T> task = new FutureTask<>(question::get);

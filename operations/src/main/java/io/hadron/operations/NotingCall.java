@@ -1,6 +1,7 @@
 package io.hadron.operations;
 
 import io.hadron.client.HadronClient;
+import io.hadron.client.admin.Admin;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -20,6 +21,11 @@ public final class NotingCall implements Call {
     @Override
     public HadronClient client() {
         return call.client();
+    }
+
+    @Override
+    public Admin admin() {
+        return call.admin();
     }
 
     @Override

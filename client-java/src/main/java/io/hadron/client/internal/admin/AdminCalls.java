@@ -30,6 +30,7 @@ import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.pipeline.PipelineCalls;
 import io.hadron.client.internal.transaction.TransactionQueries;
 import io.hadron.proto.frame.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -51,6 +52,11 @@ public final class AdminCalls implements Admin {
         this.streams = new StreamCalls(lane);
         this.groups = new GroupCalls(lane);
         this.cluster = new ClusterCalls(lane);
+    }
+
+    /** Returns the calls with another request timeout, on the same connections. */
+    public Admin within(Duration timeout) {
+        return new AdminCalls(lane.withRequestTimeout(timeout));
     }
 
     @Override

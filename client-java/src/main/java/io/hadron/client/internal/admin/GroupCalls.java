@@ -95,7 +95,7 @@ final class GroupCalls {
                 name,
                 complete(
                         survey(method, name, first(name).getStream()),
-                        lane.options().requestTimeout(),
+                        lane.requestTimeout(),
                         new AtomicReference<>()));
     }
 

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -44,7 +45,8 @@ public final class Lane {
     private final BatchCodec codec;
     private final Notices notices;
     private final EventClock clock;
-    private volatile boolean closed;
+    private final Duration requestTimeout;
+    private final AtomicBoolean closed;
 
     public Lane(EventLoop loop, Connector connector, ClientOptions options, long seed) {
         this(loop, connector, options, seed, new BatchCodec());
@@ -67,7 +69,33 @@ public final class Lane {
         this.clock = EventClock.of(options.addresses());
         this.random = new SplittableRandom(seed);
         this.links = new NodeLinks(loop, connector, options.addresses());
+        this.requestTimeout = options.requestTimeout();
+        this.closed = new AtomicBoolean();
         this.metadata = new MetadataCache(this);
+    }
+
+    private Lane(Lane lane, Duration requestTimeout) {
+        this.codec = lane.codec;
+        this.loop = lane.loop;
+        this.options = lane.options;
+        this.connector = lane.connector;
+        this.notices = lane.notices;
+        this.clock = lane.clock;
+        this.random = lane.random;
+        this.links = lane.links;
+        this.metadata = lane.metadata;
+        this.closed = lane.closed;
+        this.requestTimeout = requestTimeout;
+    }
+
+    /** Returns a view of this lane whose calls give up after another time. Any thread. */
+    public Lane withRequestTimeout(Duration timeout) {
+        return new Lane(this, timeout);
+    }
+
+    /** Any thread. */
+    public Duration requestTimeout() {
+        return requestTimeout;
     }
 
     /** Returns a lane whose connections present a password. The caller closes it. Any thread. */
@@ -306,7 +334,7 @@ public final class Lane {
         long startNanos = System.nanoTime();
         return retrying(
                 Calls.nameOf(method),
-                options.requestTimeout(),
+                requestTimeout,
                 () -> callOnce(method, request, parser, attemptTimeout(startNanos)));
     }
 
@@ -325,7 +353,7 @@ public final class Lane {
         long startNanos = System.nanoTime();
         return retrying(
                 Calls.nameOf(call.method) + " to " + call.stream + "/" + call.partition,
-                options.requestTimeout(),
+                requestTimeout,
                 () ->
                         route(call.stream, call.partition)
                                 .thenCompose(to ->
@@ -344,7 +372,7 @@ public final class Lane {
 
     /** Returns the rest of the request timeout, so that a late attempt does not double the wait. */
     private Duration attemptTimeout(long startNanos) {
-        Duration whole = options.requestTimeout();
+        Duration whole = requestTimeout;
         Duration left = whole.minusNanos(System.nanoTime() - startNanos);
         Duration least = whole.compareTo(SHORTEST_ATTEMPT) < 0 ? whole : SHORTEST_ATTEMPT;
         return left.compareTo(least) < 0 ? least : left;
@@ -370,13 +398,13 @@ public final class Lane {
     /** Runs an action on the event loop after a delay. Any thread. */
     public void later(long delayMs, Runnable action) {
         // A repeating timer would keep a closed client alive on a shared loop.
-        if (!closed || !isShared()) {
+        if (!isClosed() || !isShared()) {
             loop.schedule(action, delayMs, TimeUnit.MILLISECONDS);
         }
     }
 
     boolean isClosed() {
-        return closed;
+        return closed.get();
     }
 
     static HadronException closedError() {
@@ -385,8 +413,7 @@ public final class Lane {
 
     /** Closes all connections. */
     public void close() {
-        if (!closed) {
-            closed = true;
+        if (!closed.getAndSet(true)) {
             metadata.close();
             links.close(closedError());
             connector.close();

@@ -214,7 +214,6 @@ final class Controllers {
     }
 
     private <T> CompletableFuture<T> retrying(String what, Supplier<CompletableFuture<T>> action) {
-        return lane.retrying(
-                what, lane.options().requestTimeout(), lane.backoff(LONGEST_PAUSE_MS), action);
+        return lane.retrying(what, lane.requestTimeout(), lane.backoff(LONGEST_PAUSE_MS), action);
     }
 }

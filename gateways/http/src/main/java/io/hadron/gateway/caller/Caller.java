@@ -2,6 +2,9 @@ package io.hadron.gateway.caller;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
+import io.hadron.client.admin.Admin;
+import io.hadron.client.internal.admin.AdminCalls;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +30,11 @@ public final class Caller implements AutoCloseable {
     /** Other requests share the client, so never close it, and never block in its callbacks. */
     public HadronClient client() {
         return pooled.client();
+    }
+
+    /** Returns the client's admin calls, each of which gives up after this time. */
+    public Admin admin(Duration timeout) {
+        return ((AdminCalls) client().admin()).within(timeout);
     }
 
     /** Returns the client's one part of a type. Parts close before their client. */

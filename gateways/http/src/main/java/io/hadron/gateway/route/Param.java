@@ -33,12 +33,14 @@ public record Param<T>(
     public static final Param<String> NAMESPACE =
             of("namespace", "Only this namespace.", Param::namespace).orElse("");
 
-    static final Param<Duration> TIMEOUT =
-            duration(
+    /** All routes take it. */
+    public static final Param<Duration> TIMEOUT =
+            of(
                             "timeout",
-                            Duration.ofMinutes(5),
-                            "Longest wait for a record or a reply. Other calls to the cluster have a fixed limit.")
+                            "Longest wait for each answer of the cluster. At most 5m.",
+                            Param::timeout)
                     .orElse("30s");
+
     static final Param<String> OUTPUT =
             choice("o", "The form of the answer.", "json").orElse("json");
 
@@ -167,5 +169,14 @@ public record Param<T>(
         if (!holds) {
             throw new IllegalArgumentException(Names.quoted(text) + " " + problem);
         }
+    }
+
+    private static Duration timeout(String text) {
+        Duration value = DurationText.parseOption(text);
+        require(
+                value.toMillis() > 0 && value.compareTo(Duration.ofMinutes(5)) <= 0,
+                text,
+                "is not between 1ms and 5m");
+        return value;
     }
 }

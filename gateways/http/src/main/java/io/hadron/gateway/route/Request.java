@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.client.HadronClient;
+import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.FileText;
 import io.hadron.gateway.caller.Caller;
@@ -211,6 +212,11 @@ public final class Request implements Call {
     @Override
     public HadronClient client() {
         return caller().client();
+    }
+
+    @Override
+    public Admin admin() {
+        return caller().admin(timeout());
     }
 
     @Override
