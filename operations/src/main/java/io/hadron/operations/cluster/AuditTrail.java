@@ -32,6 +32,7 @@ public final class AuditTrail {
     public static final int MOST = 10_000;
 
     private static final String STREAM = "_hadron/audit";
+
     private static final Comparator<ObjectNode> BY_TIME = Comparator.comparing(AuditTrail::time);
 
     private final Call call;
@@ -41,6 +42,7 @@ public final class AuditTrail {
             new PriorityQueue<>(
                     Comparator.comparingLong(Found::timeMs).thenComparingLong(Found::offset));
     private boolean cut;
+    private boolean mayCreate = true;
 
     private record Found(long timeMs, long offset, ObjectNode row) {}
 
@@ -58,6 +60,12 @@ public final class AuditTrail {
         this.all = all;
     }
 
+    /** Makes the listing leave a cluster without the stream as it is. */
+    public AuditTrail withoutCreating() {
+        mayCreate = false;
+        return this;
+    }
+
     /**
      * Returns the newest entries, the oldest of them first. Creates the stream only for {@code
      * all}.
@@ -65,13 +73,8 @@ public final class AuditTrail {
     public Report<List<ObjectNode>> newest() {
         List<ObjectNode> losses = losses(Instant.MIN);
         try {
-            if (!all
-                    && call.admin().get("Stream", "_hadron", "").stream()
-                            .noneMatch(stream -> stream.ref().name().equals("audit"))) {
-                return report(losses)
-                        .withNoteIf(
-                                true,
-                                "This cluster has no audit trail of changes yet. Start it with: hadron cluster audit --all");
+            if (!(all && mayCreate) && !exists()) {
+                return withoutStream(losses);
             }
             requireLeader();
             List<Message> records = new Peek(call, STREAM, null).newest(all ? limit + 1 : MOST);
@@ -98,6 +101,9 @@ public final class AuditTrail {
         Instant since = start instanceof StartAt.Time(Instant time) ? time : Instant.EPOCH;
         List<ObjectNode> losses = losses(since);
         try {
+            if (!mayCreate && !exists()) {
+                return withoutStream(losses);
+            }
             requireLeader();
             new Peek(call, STREAM, null)
                     .from(
@@ -115,6 +121,20 @@ public final class AuditTrail {
                     .withNoteIf(true, "Changes and refusals are missing.")
                     .withFailure(e);
         }
+    }
+
+    private boolean exists() {
+        return call.admin().get("Stream", "_hadron", "").stream()
+                .anyMatch(stream -> stream.ref().name().equals("audit"));
+    }
+
+    private Report<List<ObjectNode>> withoutStream(List<ObjectNode> losses) {
+        String advice =
+                mayCreate
+                        ? "Start it with: hadron cluster audit --all"
+                        : "The command `hadron cluster audit --all` starts it.";
+        return report(losses)
+                .withNoteIf(true, "This cluster has no audit trail of changes yet. " + advice);
     }
 
     /** A stream on a full disk can be read, and would look complete. */

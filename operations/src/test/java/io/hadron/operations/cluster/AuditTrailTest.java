@@ -41,6 +41,9 @@ class AuditTrailTest {
     void anOpenClusterSaysHowToStartTheTrail() {
         try (LocalCall local = LocalCall.start()) {
             local.admin().createStream("orders");
+            assertThat(new AuditTrail(local, 5, true).withoutCreating().newest().json()).isEmpty();
+            assertThat(new AuditTrail(local, 5, true).withoutCreating().since("1h").json())
+                    .isEmpty();
             assertThat(new AuditTrail(local, 5, false).newest().notes())
                     .singleElement()
                     .asString()

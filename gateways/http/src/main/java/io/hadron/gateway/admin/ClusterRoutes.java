@@ -80,7 +80,7 @@ final class ClusterRoutes {
         int limit =
                 Objects.requireNonNullElse(
                         request.find(LIMIT), from == null ? NEWEST : AuditTrail.MOST);
-        AuditTrail trail = new AuditTrail(request, limit, request.get(ALL));
+        AuditTrail trail = new AuditTrail(request, limit, request.get(ALL)).withoutCreating();
         return Answer.report(from == null ? trail.newest() : trail.since(from));
     }
 
