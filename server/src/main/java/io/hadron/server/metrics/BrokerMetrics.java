@@ -118,11 +118,15 @@ public final class BrokerMetrics implements AutoCloseable {
      */
     public NodeFigures figures() {
         List<GroupLag> lags = lag.sample();
+        List<GroupLag> ofConsumers =
+                lags.stream()
+                        .filter(group -> !group.group().startsWith("redrive-pipeline."))
+                        .toList();
         var running = pipelines.sample();
         Map<String, Long> gauges =
                 Map.of(
                         "lag",
-                        lags.stream().mapToLong(GroupLag::messages).sum(),
+                        ofConsumers.stream().mapToLong(GroupLag::messages).sum(),
                         "produceP99Micros",
                         streams.recentP99Micros(),
                         "connections",
@@ -135,7 +139,7 @@ public final class BrokerMetrics implements AutoCloseable {
                         value("process.resident.memory.bytes"));
         return new NodeFigures(
                 new NodeFigures.Row("", streams.totals(), gauges),
-                byStream.rows(lags),
+                byStream.rows(ofConsumers),
                 lags.stream().map(GroupLagCollector::row).toList(),
                 pipelines.stageRows(running),
                 running.entrySet().stream().map(PipelineCollector::row).toList());

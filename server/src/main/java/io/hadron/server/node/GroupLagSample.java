@@ -30,8 +30,6 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
     /** Prefix of the groups with which the command line sends dead letters back. */
     private static final String REDRIVE = "redrive.";
 
-    private static final String REDRIVE_PIPELINE = "redrive-pipeline.";
-
     private record Lag(long messages, long millis, int partition, long delivered) {}
 
     private final Supplier<MetadataView> metadata;
@@ -80,9 +78,7 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
      */
     static boolean isRedrive(MetadataView view, GroupInfo group) {
         String name = group.name().name().value();
-        if (name.startsWith(REDRIVE_PIPELINE)) {
-            return true;
-        }
+
         return name.startsWith(REDRIVE)
                 && view.groups().stream()
                         .anyMatch(of ->
