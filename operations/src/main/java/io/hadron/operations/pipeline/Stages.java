@@ -22,6 +22,12 @@ public final class Stages {
     /** Returns the last reason at a stage; empty = at the parked stages, or else at any. */
     static String reason(InstanceInfo info, String stage) {
         List<String> among = stage.isEmpty() ? parked(info) : List.of(stage);
+        String reason = lastReason(info, among);
+        // An older node lists only the instance's last reason, which may be another stage's.
+        return reason.isEmpty() && stage.isEmpty() ? lastReason(info, List.of()) : reason;
+    }
+
+    private static String lastReason(InstanceInfo info, List<String> among) {
         return info.timeline().reversed().stream()
                 .filter(step -> !step.text().isEmpty() && !step.kind().equals("DEAD_LETTERED"))
                 .filter(step -> among.isEmpty() || among.contains(step.stage()))
