@@ -8,7 +8,7 @@ package io.hadron.client.admin;
  * @param lowMark first offset still available
  * @param committedEnd offset after the last committed record
  * @param hidden offsets from {@code offset} to the end that hold no record, such as those of
- *     rolled-back transactions; 0 if the node is too old to tell
+ *     rolled-back transactions; -1 if the node is too old to tell
  */
 public record PartitionOffsets(
         int partition, long offset, long lowMark, long committedEnd, long hidden) {
@@ -18,8 +18,11 @@ public record PartitionOffsets(
         this(partition, offset, lowMark, committedEnd, 0);
     }
 
-    /** Returns the number of records from {@code offset} to the end. */
+    /**
+     * Returns the number of records from {@code offset} to the end; an upper bound if {@code
+     * hidden} is -1.
+     */
     public long records() {
-        return Math.max(0, committedEnd - Math.max(offset, lowMark) - hidden);
+        return Math.max(0, committedEnd - Math.max(offset, lowMark) - Math.max(0, hidden));
     }
 }

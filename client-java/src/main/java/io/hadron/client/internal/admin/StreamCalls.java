@@ -86,7 +86,7 @@ final class StreamCalls {
                             response.getOffset(),
                             response.getLowMark(),
                             response.getCommittedEnd(),
-                            response.getHidden()));
+                            response.hasHidden() ? response.getHidden() : -1));
         }
         return all;
     }
