@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /** The time and the memory for one part of an operation on dead letters. */
 public record Allowance(Deadline deadline, ReadMemory memory) {
-    private static final int READ_AHEAD_BYTES = 256 << 10;
+    static final int READ_AHEAD_BYTES = 256 << 10;
 
     /** Returns the allowance of a command, which runs to its end in a process of its own. */
     public static Allowance unlimited() {

@@ -9,6 +9,7 @@ import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.Report;
+import io.hadron.operations.data.Backlog;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
@@ -20,32 +21,46 @@ import java.util.function.LongConsumer;
 /** Lists, shows, sends back and deletes dead letters. */
 public final class DeadLetterOperations {
 
+    /** An older node does not count its records, so up to this many are read. */
+    private static final long MOST_READ = 100_000;
+
+    private static final long MOST_READ_BY_POLLS = 100;
+
     private DeadLetterOperations() {}
 
     /** Lists the groups and pipelines with a dead-letter stream; an empty namespace = all. */
     public static List<ObjectNode> list(Call call, String namespace) {
-        return list(call, namespace, call.admin().groups(namespace));
+        return list(call, namespace, call.admin().groups(namespace), MOST_READ);
     }
 
-    /** Lists them for a caller that has the groups of the namespace already. */
-    public static List<ObjectNode> list(Call call, String namespace, List<GroupInfo> groups) {
+    /** Lists them cheaply, for a caller that asks again and again. */
+    public static List<ObjectNode> poll(Call call, String namespace, List<GroupInfo> groups) {
+        return list(call, namespace, groups, MOST_READ_BY_POLLS);
+    }
+
+    private static List<ObjectNode> list(
+            Call call, String namespace, List<GroupInfo> groups, long mostRead) {
         List<ObjectNode> rows = new ArrayList<>();
         for (GroupInfo group : groups) {
             if (!group.deadLetter().isEmpty()) {
-                addRow(rows, call, LetterOwner.of(group), groups);
+                addRow(rows, call, LetterOwner.of(group), groups, mostRead);
             }
         }
         call.admin().get("Pipeline", namespace, "").stream()
                 .map(LetterOwner::of)
                 .filter(owner -> !owner.deadLetter().isEmpty())
-                .forEach(owner -> addRow(rows, call, owner, groups));
+                .forEach(owner -> addRow(rows, call, owner, groups, mostRead));
         return rows;
     }
 
     private static void addRow(
-            List<ObjectNode> rows, Call call, LetterOwner owner, List<GroupInfo> all) {
+            List<ObjectNode> rows,
+            Call call,
+            LetterOwner owner,
+            List<GroupInfo> all,
+            long mostRead) {
         try {
-            rows.add(row(call, owner, all));
+            rows.add(row(call, owner, all, mostRead));
         } catch (HadronException e) {
             if (e.code() != ErrorCode.FORBIDDEN) {
                 throw e;
@@ -54,9 +69,10 @@ public final class DeadLetterOperations {
         }
     }
 
-    private static ObjectNode row(Call call, LetterOwner owner, List<GroupInfo> all) {
+    private static ObjectNode row(
+            Call call, LetterOwner owner, List<GroupInfo> all, long mostRead) {
         String stream = owner.letters();
-        long records = records(call, stream);
+        long records = records(call, stream, mostRead);
         String redrive = owner.memory();
         long waiting =
                 all.stream()
@@ -115,7 +131,17 @@ public final class DeadLetterOperations {
      */
     public static Report<ObjectNode> redrive(
             Call call, LetterOwner owner, RedriveOrder order, Allowance allowance) {
-        ObjectNode result = new Redriving(call, owner, order, allowance).run();
+        return redrive(call, owner, order, allowance, new SentBefore());
+    }
+
+    /** Runs one part of a redrive, which continues the searches of the earlier parts. */
+    public static Report<ObjectNode> redrive(
+            Call call,
+            LetterOwner owner,
+            RedriveOrder order,
+            Allowance allowance,
+            SentBefore sentBefore) {
+        ObjectNode result = new Redriving(call, owner, order, allowance, sentBefore).run();
         return Report.of(result)
                 .withShortfallIf(result.path("kept").asLong() > 0, FailureKind.FAILED);
     }
@@ -127,7 +153,7 @@ public final class DeadLetterOperations {
      */
     public static ObjectNode purge(Call call, LetterOwner owner, LongConsumer confirm) {
         String stream = owner.letters();
-        long records = records(call, stream);
+        long records = records(call, stream, MOST_READ);
         confirm.accept(records);
         boolean all = true;
         for (PartitionOffsets before : call.admin().offsets(stream, StartAt.latest())) {
@@ -136,16 +162,37 @@ public final class DeadLetterOperations {
                     call.admin().trim(stream, before.partition(), before.committedEnd())
                             >= before.committedEnd();
         }
-        long purged = all ? records : Math.max(0, records - records(call, stream));
+        long purged = all ? records : Math.max(0, records - records(call, stream, MOST_READ));
         return Json.object()
                 .put(owner.kind(), owner.fullName())
                 .put("stream", stream)
                 .put("purged", purged);
     }
 
-    private static long records(Call call, String stream) {
-        return call.admin().offsets(stream, StartAt.first()).stream()
-                .mapToLong(PartitionOffsets::records)
-                .sum();
+    private static long records(Call call, String stream, long mostRead) {
+        List<PartitionOffsets> all = call.admin().offsets(stream, StartAt.first());
+        long most = all.stream().mapToLong(PartitionOffsets::records).sum();
+        if (most > mostRead || all.stream().allMatch(one -> one.hidden() >= 0)) {
+            return most;
+        }
+        AtomicLong count = new AtomicLong();
+        try {
+            Backlog.read(
+                    call,
+                    stream,
+                    call.client()
+                            .reader(stream)
+                            .from(StartAt.first())
+                            .bufferBytes(Allowance.READ_AHEAD_BYTES),
+                    all,
+                    _ -> count.incrementAndGet() > 0);
+            return count.get();
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+            call.say("the number of records is an upper bound: " + e.fault().message());
+            return most;
+        }
     }
 }

@@ -25,16 +25,40 @@ final class LetterSender implements AutoCloseable {
     private final @Nullable String target;
     private final Originals originals;
     private final SentBefore sentBefore;
+    private final Allowance allowance;
     private final TreeMap<String, Publisher> publishers = new TreeMap<>();
     private final TreeMap<String, Boolean> outTables = new TreeMap<>();
     private final TreeMap<String, String> goneStreams = new TreeMap<>();
+    private @Nullable HadronException failedSearch;
 
-    LetterSender(Call call, LetterOwner owner, @Nullable String target, Allowance allowance) {
+    LetterSender(
+            Call call,
+            LetterOwner owner,
+            @Nullable String target,
+            Allowance allowance,
+            SentBefore sentBefore) {
         this.call = call;
         this.owner = owner;
         this.target = target;
         this.originals = new Originals(call.client(), allowance);
-        this.sentBefore = new SentBefore(call, allowance);
+        this.allowance = allowance;
+        this.sentBefore = sentBefore;
+    }
+
+    /**
+     * Searches the target for the letters of a batch that had an attempt before. Returns false if
+     * it needs more time.
+     */
+    boolean search(List<Message> attempted) {
+        failedSearch = null;
+        try {
+            return attempted.isEmpty()
+                    || sentBefore.search(
+                            call, allowance, target == null ? owner.source() : target, attempted);
+        } catch (HadronException e) {
+            failedSearch = e;
+            return true;
+        }
     }
 
     /** Publishes the letter. Returns null if an interrupted redrive has already sent it. */
@@ -70,7 +94,10 @@ final class LetterSender implements AutoCloseable {
                         stream
                                 + " is an OutTable, and would drop the letter if it knows its id; choose another stream with --to, or move the group back with group seek");
             }
-            if (attempt > 1 && sentBefore.contains(stream, letter)) {
+            if (attempt > 1 && failedSearch != null) {
+                throw failedSearch;
+            }
+            if (attempt > 1 && sentBefore.contains(letter)) {
                 return null;
             }
             Publisher publisher = publishers.computeIfAbsent(stream, call.client()::publisher);
@@ -143,5 +170,6 @@ final class LetterSender implements AutoCloseable {
     @Override
     public void close() {
         publishers.values().forEach(Publisher::close);
+        publishers.clear();
     }
 }

@@ -14,6 +14,10 @@ final class LetterSet {
         return !known;
     }
 
+    void remove(Letter letter) {
+        words.computeIfPresent(wordOf(letter), (_, word) -> word & ~bitOf(letter));
+    }
+
     boolean contains(Letter letter) {
         return (words.getOrDefault(wordOf(letter), 0L) & bitOf(letter)) != 0;
     }

@@ -25,10 +25,12 @@ final class PassedLetters implements AutoCloseable {
     private final RedriveProgress progress;
     private final List<Offer<Message>> held = new ArrayList<>();
     private final List<CompletableFuture<Void>> settling = new ArrayList<>();
-    private long room = MOST_HELD_BYTES;
+    private long room;
 
     PassedLetters(RedriveProgress progress) {
         this.progress = progress;
+        // Held letters come first again in the next part, and could use up the time of each.
+        this.room = progress.workedMs() == 0 ? MOST_HELD_BYTES : 0;
     }
 
     /** Takes the offer over. */
@@ -41,6 +43,11 @@ final class PassedLetters implements AutoCloseable {
         } else {
             setAside(offer);
         }
+    }
+
+    /** Makes a letter due again at once. */
+    void release(Claim claim) {
+        settling.add(claim.retry(Duration.ZERO, ""));
     }
 
     void keep(Letter letter, Claim claim) {
@@ -67,7 +74,7 @@ final class PassedLetters implements AutoCloseable {
     /** The delay grows with the redrive, so returning letters take at most half of its time. */
     private Duration aside() {
         return Duration.ofMillis(
-                Math.clamp(progress.elapsedMs(), SHORTEST_ASIDE_MS, LONGEST_ASIDE_MS));
+                Math.clamp(progress.workedMs(), SHORTEST_ASIDE_MS, LONGEST_ASIDE_MS));
     }
 
     /** A letter whose settlement fails stays with the group too. */
@@ -79,6 +86,7 @@ final class PassedLetters implements AutoCloseable {
     @Override
     public void close() {
         held.forEach(Offer::close);
+        held.clear();
         awaitSettled();
     }
 }

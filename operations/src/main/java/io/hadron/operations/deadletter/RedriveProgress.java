@@ -5,8 +5,10 @@ import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,10 +18,14 @@ import java.util.regex.Pattern;
  * set aside. So each partition has a mark, below which every letter was either met or sent earlier.
  */
 final class RedriveProgress {
-    private static final Pattern CURSOR = Pattern.compile("([0-9]{1,9})-([0-9]{1,18})-(.+)");
+    private static final Pattern CURSOR =
+            Pattern.compile("([0-9]{1,9})-([0-9]{1,18})-([0-9a-f]{24})-(.+)");
+    private static final String MEMBER = "redrive-";
     private static final int QUESTIONS_PER_LOOK = 2_000;
 
-    private final long begunNanos = System.nanoTime();
+    /** The time of the first part, then random digits. */
+    private final String rank;
+
     private final long earlierMs;
     private final long earlierSent;
     private final Spans left;
@@ -27,6 +33,13 @@ final class RedriveProgress {
     private final LetterSet met = new LetterSet();
     private final LetterSet staying = new LetterSet();
     private final Map<Integer, Long> stayingByPartition = new HashMap<>();
+
+    /**
+     * By partition: the letters that the group had finished at first, and those of this redrive.
+     */
+    private final Map<Integer, Long> knownFinished = new HashMap<>();
+
+    private long workedNanos;
 
     RedriveProgress(Call call, LetterOwner owner, RedriveOrder order) {
         Matcher cursor = CURSOR.matcher(order.cursor());
@@ -36,7 +49,12 @@ final class RedriveProgress {
         }
         earlierMs = continued ? Long.parseLong(cursor.group(1)) : 0;
         earlierSent = continued ? Long.parseLong(cursor.group(2)) : 0;
-        left = Spans.of(call, owner.letters(), continued ? cursor.group(3) : "");
+        rank =
+                continued
+                        ? cursor.group(3)
+                        : HexFormat.of().toHexDigits(System.currentTimeMillis())
+                                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+        left = Spans.of(call, owner.letters(), continued ? cursor.group(4) : "");
         named = new TreeSet<>(order.letters());
         for (Letter letter : named) {
             if (!continued && !left.contains(letter)) {
@@ -53,6 +71,29 @@ final class RedriveProgress {
         return left.contains(letter)
                 && (named.isEmpty() || named.contains(letter))
                 && met.add(letter);
+    }
+
+    /** Makes a letter of the present batch due again. */
+    void postpone(Letter letter) {
+        met.remove(letter);
+    }
+
+    void finished(Letter letter) {
+        knownFinished.merge(letter.partition(), 1L, Long::sum);
+    }
+
+    /** Returns the name of this redrive in the group. */
+    String member() {
+        return MEMBER + rank;
+    }
+
+    /** Redrives take turns, or each would keep setting the other's letters aside. */
+    boolean isBehindAnother(LetterStates states) {
+        return states.partitions().values().stream()
+                .flatMap(part -> part.members().stream())
+                .map(GroupInfo.Member::name)
+                .anyMatch(name ->
+                        name.matches(MEMBER + "[0-9a-f]{24}") && name.compareTo(member()) < 0);
     }
 
     /** Notes a letter that stays with the group. */
@@ -73,8 +114,7 @@ final class RedriveProgress {
         for (Spans.Span span : left.all()) {
             int partition = span.partition();
             GroupInfo.Partition part = states.partitions().get(partition);
-            boolean allStay =
-                    part != null && part.lag() <= stayingByPartition.getOrDefault(partition, 0L);
+            boolean allStay = part != null && part.lag() <= stillStaying(part);
             long next =
                     allStay
                             ? span.to()
@@ -88,6 +128,19 @@ final class RedriveProgress {
             }
             left.advance(partition, next);
         }
+    }
+
+    /**
+     * Returns a lower bound: another redrive, or a purge, may have finished letters that stayed.
+     */
+    private long stillStaying(GroupInfo.Partition part) {
+        long finished = part.totals().acked() + part.totals().rejected() + part.totals().skipped();
+        long stayed = stayingByPartition.getOrDefault(part.index(), 0L);
+        if (stayed == 0) {
+            knownFinished.put(part.index(), finished);
+        }
+        long byOthers = finished - knownFinished.getOrDefault(part.index(), 0L);
+        return byOthers < 0 ? 0 : Math.max(0, stayed - byOthers);
     }
 
     private long nextUnmet(Spans.Span span, long from) {
@@ -104,9 +157,17 @@ final class RedriveProgress {
         }
     }
 
-    /** Returns the time of all parts so far. */
-    long elapsedMs() {
-        return earlierMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
+    void worked(long nanos) {
+        workedNanos += nanos;
+    }
+
+    void searched(long nanos) {
+        workedNanos -= nanos;
+    }
+
+    /** Returns the time of all parts so far, without their waits and searches. */
+    long workedMs() {
+        return earlierMs + TimeUnit.NANOSECONDS.toMillis(Math.max(0, workedNanos));
     }
 
     long earlierSent() {
@@ -114,6 +175,6 @@ final class RedriveProgress {
     }
 
     String cursor(long sent) {
-        return elapsedMs() + "-" + (earlierSent + sent) + "-" + left.cursor();
+        return workedMs() + "-" + (earlierSent + sent) + "-" + rank + "-" + left.cursor();
     }
 }

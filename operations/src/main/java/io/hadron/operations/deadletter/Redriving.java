@@ -2,6 +2,7 @@ package io.hadron.operations.deadletter;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.Receipt;
@@ -60,14 +61,19 @@ final class Redriving {
     /** A missing right ends the redrive once its batch is settled. */
     private @Nullable HadronException forbidden;
 
-    Redriving(Call call, LetterOwner owner, RedriveOrder order, Allowance allowance) {
+    Redriving(
+            Call call,
+            LetterOwner owner,
+            RedriveOrder order,
+            Allowance allowance,
+            SentBefore sentBefore) {
         this.call = call;
         this.owner = owner;
         this.order = order;
         this.allowance = allowance;
         this.progress = new RedriveProgress(call, owner, order);
         this.passed = new PassedLetters(progress);
-        this.sender = new LetterSender(call, owner, order.target(), allowance);
+        this.sender = new LetterSender(call, owner, order.target(), allowance, sentBefore);
     }
 
     ObjectNode run() {
@@ -79,22 +85,7 @@ final class Redriving {
                                 .filter(letter -> states.of(letter).equals(LetterStates.SENT))
                                 .count()
                         : 0;
-        if (hasMore()) {
-            try (Puller<Message> puller =
-                            Pulling.messages(
-                                    call.client()
-                                            .subscription(owner.letters())
-                                            .group(owner.memory())
-                                            .from(StartAt.first())
-                                            .createGroup(),
-                                    allowance.memory());
-                    passed;
-                    sender) {
-                pull(puller);
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof HadronException cause ? interrupted(cause) : e;
-            }
-        }
+        takeTurns(states);
         ObjectNode result =
                 Json.object()
                         .put(owner.kind(), owner.fullName())
@@ -116,23 +107,71 @@ final class Redriving {
         return wanted() > 0 && !progress.isDone();
     }
 
+    private void takeTurns(LetterStates first) {
+        for (LetterStates states = first; hasMore(); states = look()) {
+            if (progress.isBehindAnother(states)) {
+                tellOfWait();
+                pause();
+            } else {
+                join();
+            }
+            if (!hasMore() || allowance.deadline().isOver()) {
+                return;
+            }
+        }
+    }
+
+    private void pause() {
+        try {
+            Thread.sleep(POLL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw interrupted(
+                    HadronException.of(
+                            Fault.of(ErrorCode.CANCELLED, "the wait was interrupted"), e));
+        }
+    }
+
+    private void join() {
+        try (Puller<Message> puller =
+                        Pulling.messages(
+                                call.client()
+                                        .subscription(owner.letters())
+                                        .group(owner.memory())
+                                        .member(progress.member())
+                                        .from(StartAt.first())
+                                        .createGroup(),
+                                allowance.memory());
+                passed;
+                sender) {
+            pull(puller);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof HadronException cause ? interrupted(cause) : e;
+        }
+    }
+
     private void pull(Puller<Message> puller) {
         Deadline nextLook = Deadline.after(LOOK);
         Deadline quiet = Deadline.after(QUIET);
         do {
+            long begunNanos = System.nanoTime();
             List<Offer<Message>> offers = next(puller);
             send(offers);
             if (forbidden != null) {
                 throw interrupted(forbidden);
             }
             if (offers.isEmpty() || nextLook.isOver()) {
-                look();
+                if (progress.isBehindAnother(look())) {
+                    return;
+                }
                 nextLook = Deadline.after(LOOK);
             }
             if (!offers.isEmpty()) {
+                progress.worked(System.nanoTime() - begunNanos);
                 quiet = Deadline.after(QUIET);
             } else if (quiet.isOver() && hasMore()) {
-                waitForOthers();
+                passed.letGo();
+                tellOfWait();
             }
         } while (hasMore() && !allowance.deadline().isOver());
     }
@@ -175,11 +214,11 @@ final class Redriving {
         return states;
     }
 
-    private void waitForOthers() {
-        passed.letGo();
+    private void tellOfWait() {
         if (!toldOfWait) {
             toldOfWait = true;
-            call.say("Waiting for a leader, or for letters that another redrive has set aside.");
+            call.say(
+                    "Waiting for a leader, for another redrive, or for letters that were set aside.");
         }
     }
 
@@ -200,11 +239,35 @@ final class Redriving {
                     passed.pass(offer);
                 }
             }
-            settle(taken);
+            if (searched(taken)) {
+                settle(taken);
+            } else {
+                taken.forEach(this::postpone);
+            }
             passed.awaitSettled();
         } finally {
             taken.forEach(one -> one.offer().close());
         }
+    }
+
+    private boolean searched(List<Taken> taken) {
+        taken.forEach(one -> one.claim().join());
+        long begunNanos = System.nanoTime();
+        boolean complete =
+                sender.search(
+                        taken.stream()
+                                .map(Taken::offer)
+                                .filter(offer -> offer.attempt() > 1)
+                                .map(Offer::content)
+                                .filter(owner::owns)
+                                .toList());
+        progress.searched(System.nanoTime() - begunNanos);
+        return complete;
+    }
+
+    private void postpone(Taken one) {
+        progress.postpone(Letter.of(one.offer().content()));
+        passed.release(one.claim().join());
     }
 
     private Message contentOf(Offer<Message> offer) {
@@ -235,7 +298,7 @@ final class Redriving {
                 CompletableFuture<Receipt> receipt =
                         owner.owns(letter) ? sender.publish(letter, one.offer().attempt()) : null;
                 if (receipt == null) {
-                    remembered.add(claim.ack());
+                    remembered.add(finish(letter, claim));
                 } else {
                     sendings.add(new Sending(letter, claim, receipt));
                 }
@@ -246,7 +309,7 @@ final class Redriving {
         for (Sending sending : sendings) {
             try {
                 sending.receipt().join();
-                remembered.add(sending.claim().ack());
+                remembered.add(finish(sending.letter(), sending.claim()));
                 if (sent++ < MOST_LISTED) {
                     sentLetters.add(Letter.of(sending.letter()).toString());
                 }
@@ -258,6 +321,11 @@ final class Redriving {
             }
         }
         remembered.forEach(CompletableFuture::join);
+    }
+
+    private CompletableFuture<Void> finish(Message letter, Claim claim) {
+        progress.finished(Letter.of(letter));
+        return claim.ack();
     }
 
     private void keep(Message letter, Claim claim, HadronException why) {

@@ -2,58 +2,118 @@ package io.hadron.operations.deadletter;
 
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
+import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.client.admin.StreamMetadata;
 import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
 import io.hadron.operations.data.Backlog;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.TreeMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Finds letters that an interrupted redrive sent but could not mark as sent. The sent copies name
- * their letters in a header, so this class reads the target stream from the letter's time on.
+ * their letters in a header, so this class reads the target stream from the letters' time on. It
+ * reads each record once. Not thread-safe.
  */
-final class SentBefore {
-    private record Known(long sinceMs, LetterSet letters) {}
+public final class SentBefore {
+    /** The letters must not outlast their lease meanwhile. */
+    private static final Duration LONGEST_SEARCH = Duration.ofMinutes(1);
 
-    private final Call call;
-    private final Allowance allowance;
-    private final TreeMap<String, Known> byStream = new TreeMap<>();
+    private final Map<Integer, Spans.Span> covered = new HashMap<>();
+    private final Deque<Spans.Span> unread = new ArrayDeque<>();
+    private List<Long> streamIds = List.of();
+    private LetterSet found = new LetterSet();
 
-    SentBefore(Call call, Allowance allowance) {
-        this.call = call;
-        this.allowance = allowance;
-    }
-
-    boolean contains(String stream, Message letter) {
-        long letterMs = DeadLetters.originalTimestamp(letter);
-        Known known = byStream.get(stream);
-        if (known == null || known.sinceMs() > letterMs) {
-            known = new Known(letterMs, read(stream, letter.stream(), letterMs));
-            byStream.put(stream, known);
-        }
-        return known.letters().contains(Letter.of(letter));
-    }
-
-    private LetterSet read(String stream, String deadLetters, long sinceMs) {
-        LetterSet letters = new LetterSet();
+    /**
+     * Reads up to the target's present end. Call it after the letters are taken: until then,
+     * another redrive may send them.
+     *
+     * @return false if the time is over; the next call goes on
+     */
+    boolean search(Call call, Allowance allowance, String target, List<Message> letters) {
+        String deadLetters = letters.getFirst().stream();
+        forgetOtherStreams(call.admin().metadata(List.of(target, deadLetters)));
+        long sinceMs =
+                letters.stream()
+                        .mapToLong(letter ->
+                                Math.min(letter.timestamp(), DeadLetters.originalTimestamp(letter)))
+                        .min()
+                        .orElseThrow();
+        List<PartitionOffsets> offsets =
+                call.admin().offsets(target, StartAt.time(Instant.ofEpochMilli(sinceMs)));
+        offsets.forEach(this::cover);
         Spans present = Spans.of(call, deadLetters, "");
-        String prefix = deadLetters + "/";
-        StartAt since = StartAt.time(Instant.ofEpochMilli(sinceMs));
-        Backlog.read(
-                call,
-                stream,
-                allowance.reader(call.client(), stream).from(since),
-                call.admin().offsets(stream, since),
-                message -> {
-                    String from = message.header(DeadLetters.REDRIVEN_FROM);
-                    Letter sent =
-                            from != null && from.startsWith(prefix)
-                                    ? Letter.find(from.substring(prefix.length()))
-                                    : null;
-                    if (sent != null && present.contains(sent)) {
-                        letters.add(sent);
-                    }
-                    return true;
-                });
-        return letters;
+        Deadline longest = Deadline.after(LONGEST_SEARCH);
+        BooleanSupplier hasTime = () -> !longest.isOver() && !allowance.deadline().isOver();
+        while (!unread.isEmpty()) {
+            Spans.Span span = unread.getFirst();
+            long from = Math.max(span.from(), offsets.get(span.partition()).lowMark());
+            AtomicLong next = new AtomicLong(span.to());
+            Backlog.read(
+                    call,
+                    target,
+                    allowance.reader(call.client(), target).from(StartAt.offset(from)),
+                    List.of(new PartitionOffsets(span.partition(), from, from, span.to())),
+                    copy -> {
+                        note(copy, deadLetters, present);
+                        boolean goesOn = hasTime.getAsBoolean();
+                        if (!goesOn) {
+                            next.set(copy.offset() + 1);
+                        }
+                        return goesOn;
+                    });
+            unread.removeFirst();
+            if (next.get() < span.to()) {
+                unread.addFirst(new Spans.Span(span.partition(), next.get(), span.to()));
+                return false;
+            }
+        }
+        return true;
+    }
+
+    boolean contains(Message letter) {
+        return found.contains(Letter.of(letter));
+    }
+
+    private void forgetOtherStreams(List<StreamMetadata> streams) {
+        List<Long> ids = streams.stream().map(StreamMetadata::id).toList();
+        if (!ids.equals(streamIds)) {
+            streamIds = ids;
+            found = new LetterSet();
+            covered.clear();
+            unread.clear();
+        }
+    }
+
+    private void cover(PartitionOffsets wanted) {
+        int partition = wanted.partition();
+        long end = wanted.committedEnd();
+        Spans.Span old = covered.getOrDefault(partition, new Spans.Span(partition, end, end));
+        long from = Math.min(old.from(), wanted.offset());
+        if (from < old.from()) {
+            unread.add(new Spans.Span(partition, from, old.from()));
+        }
+        if (old.to() < end) {
+            unread.add(new Spans.Span(partition, old.to(), end));
+        }
+        covered.put(partition, new Spans.Span(partition, from, end));
+    }
+
+    private void note(Message copy, String deadLetters, Spans present) {
+        String from = copy.header(DeadLetters.REDRIVEN_FROM);
+        Letter sent =
+                from != null && from.startsWith(deadLetters + "/")
+                        ? Letter.find(from.substring(deadLetters.length() + 1))
+                        : null;
+        if (sent != null && present.contains(sent)) {
+            found.add(sent);
+        }
     }
 }

@@ -59,7 +59,7 @@ public final class Findings {
                 "Dead letters",
                 deadline.begin(() ->
                         FlowFindings.ofLetters(
-                                DeadLetterOperations.list(letters, namespace, groups.get()),
+                                DeadLetterOperations.poll(letters, namespace, groups.get()),
                                 groups.get())));
 
         List<Finding> found = new ArrayList<>();

@@ -23,6 +23,8 @@ import io.hadron.operations.deadletter.Letter;
 import io.hadron.operations.deadletter.LetterOwner;
 import io.hadron.operations.deadletter.LetterPages;
 import io.hadron.operations.deadletter.RedriveOrder;
+import io.hadron.operations.deadletter.SentBefore;
+import io.hadron.operations.schema.ObjectOperations;
 import io.hadron.server.gateway.MemoryBudget;
 import java.time.Duration;
 import java.util.Collections;
@@ -71,6 +73,7 @@ public final class DeadLetterRoutes {
 
     private final MemoryBudget budget;
     private final Polls polls;
+    private final PausedSearches searches = new PausedSearches();
 
     public DeadLetterRoutes(MemoryBudget budget, Polls polls) {
         this.budget = budget;
@@ -108,9 +111,13 @@ public final class DeadLetterRoutes {
     }
 
     private Answer list(Request request) throws InterruptedException {
+        String namespace = request.get(Param.NAMESPACE);
         return polls.figures(
                 request,
-                call -> Report.of(DeadLetterOperations.list(call, request.get(Param.NAMESPACE))));
+                call ->
+                        Report.of(
+                                DeadLetterOperations.poll(
+                                        call, namespace, call.admin().groups(namespace))));
     }
 
     private Answer show(Request request) {
@@ -165,11 +172,17 @@ public final class DeadLetterRoutes {
                         request.find(REASON),
                         request.get(CURSOR));
         request.charge(WORKING_BYTES);
+        LetterOwner owner = owner(request);
+        String key = request.caller().id() + " " + owner + " " + order.target();
+        SentBefore search = searches.take(key);
         Deadline deadline = Deadline.after(Collections.min(List.of(REDRIVING, request.timeout())));
         try (ReadBuffers memory = new ReadBuffers(budget)) {
             Report<ObjectNode> report =
                     DeadLetterOperations.redrive(
-                            request, owner(request), order, new Allowance(deadline, memory));
+                            request, owner, order, new Allowance(deadline, memory), search);
+            if (report.json().path("more").asBoolean()) {
+                searches.keep(key, search);
+            }
             Answer answer = Answer.json(report.json());
             return report.shortfall() == null
                     ? answer
@@ -191,6 +204,13 @@ public final class DeadLetterRoutes {
     }
 
     private static LetterOwner owner(Request request) {
+        if (request.get(PIPELINE)) {
+            // The command has no exit code of its own for a missing pipeline; the route answers
+            // 404.
+            var _ =
+                    ObjectOperations.get(
+                            request, List.of(request.names().ref("Pipeline", request.pipeline())));
+        }
         return LetterOwner.find(
                 request,
                 request.names(),

@@ -6,14 +6,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.StartAt;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.Reply;
 import io.hadron.gateway.TestNode;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
 import io.hadron.operations.Json;
+import io.hadron.operations.deadletter.Allowance;
+import io.hadron.operations.deadletter.DeadLetterOperations;
+import io.hadron.operations.deadletter.LetterOwner;
+import io.hadron.operations.deadletter.RedriveOrder;
+import io.hadron.operations.deadletter.SentBefore;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -115,6 +127,7 @@ class DeadLetterRoutesTest {
         http.post(letters + "/redrive?" + letter + "&letter=0/99").error(404);
         http.post(letters + "/redrive?letter=").error(400);
         http.get(letters + "?cursor=9.0.1").error(400);
+        http.get(letters + "?pipeline=true").error(404);
         assertThat(sum(redrive(letter), "redriven")).isOne();
         assertThat(sum(redrive(letter), "sentBefore")).isOne();
         assertThat(shown("state=sent", "value")).containsExactly("4");
@@ -134,17 +147,20 @@ class DeadLetterRoutesTest {
     }
 
     @Test
-    void allMatchesAreSentBeyondAPageAndTheWindowOfTheGroup() {
+    void twoRedrivesAtOnceSendAllTheirMatchesBeyondTheWindowOfTheGroup() {
         write(1_650, 1);
-        assertThat(sum(redrive("reason=tax"), "redriven")).isEqualTo(550);
+        var tax =
+                CompletableFuture.supplyAsync(
+                        () -> redrive("reason=tax"), Thread::startVirtualThread);
         assertThat(sum(redrive("reason=card"), "redriven")).isEqualTo(1_100);
+        assertThat(sum(tax.join(), "redriven")).isEqualTo(550);
         assertThat(orders()).isEqualTo(1_650);
     }
 
     @Test
     void aRedriveGoesOnAfterItsTimeAndLeavesLaterLettersAlone() {
         write(150, 1);
-        JsonNode first = http.post(letters + "/redrive?timeout=1ms").ok();
+        JsonNode first = partWithoutTime("", new SentBefore());
         assertThat(first.path("more").asBoolean()).isTrue();
         write(5, 1);
         for (JsonNode part = first; part.has("cursor"); ) {
@@ -152,5 +168,44 @@ class DeadLetterRoutesTest {
         }
         assertThat(orders()).isEqualTo(150);
         assertThat(shown("state=waiting", "value")).hasSize(5);
+    }
+
+    @Test
+    void aSearchOfTheTargetGoesOnInTheNextPartAndFindsLaterCopies() {
+        write(2, 1);
+        String letter = redrive("to=gone").findValuesAsText("letter").getFirst();
+        String records = "/streams/" + shop + "/orders/records";
+        for (int i = 0; i < 3; i++) {
+            http.post(records, "other").ok();
+        }
+        SentBefore search = new SentBefore();
+        JsonNode part = partWithoutTime("", search);
+        assertThat(part.path("redriven").asInt()).isZero();
+
+        // Another redrive sends a letter, and dies before it can mark it.
+        http.post(records + "?header=hadron-redriven-from=" + shop + "/dead/" + letter, "copy")
+                .ok();
+        while (part.has("cursor")) {
+            part = partWithoutTime(part.path("cursor").asText(), search);
+        }
+
+        assertThat(orders()).isEqualTo(5);
+        assertThat(shown("state=sent", "value")).hasSize(2);
+    }
+
+    private JsonNode partWithoutTime(String cursor, SentBefore search) {
+        return DeadLetterOperations.redrive(
+                        new DirectCall(node.client(), TestNode.PATIENCE, ZoneOffset.UTC),
+                        new LetterOwner(false, shop, "billing", "orders", "dead"),
+                        new RedriveOrder(null, Long.MAX_VALUE, List.of(), null, cursor),
+                        new Allowance(
+                                Deadline.after(Duration.ZERO), Allowance.unlimited().memory()),
+                        search)
+                .json();
+    }
+
+    private record DirectCall(HadronClient client, Duration timeout, ZoneId zone) implements Call {
+        @Override
+        public void say(String text) {}
     }
 }
