@@ -57,13 +57,21 @@ public final class OpenApi {
                     .insertObject(0)
                     .put("url", publicUrl + Route.PREFIX);
         }
-        document.withObject("/components/schemas").set("Error", schema("error"));
+        document.withObject("/components/schemas").set("Error", error());
         for (Route route : table) {
             document.withObjectProperty("paths")
                     .withObjectProperty(route.path())
                     .set(route.method().toLowerCase(Locale.ROOT), operation(route));
         }
         return document;
+    }
+
+    private ObjectNode error() {
+        ObjectNode body = schema("error");
+        body.putArray("required").add("error");
+        ArrayNode required = body.withObject("/properties/error").putArray("required");
+        List.of("code", "message", "advice", "outcome", "problems").forEach(required::add);
+        return body;
     }
 
     private ObjectNode operation(Route route) {
@@ -84,6 +92,9 @@ public final class OpenApi {
                     .set("schema", text());
         }
         route.params().forEach(param -> parameters.add(parameter(param)));
+        if (route.params().stream().noneMatch(param -> param.name().equals(Param.TIMEOUT.name()))) {
+            parameters.add(parameter(Param.TIMEOUT));
+        }
         if (!route.bodies().isEmpty()) {
             operation.set("requestBody", body(route));
         }
@@ -161,10 +172,18 @@ public final class OpenApi {
         }
         ObjectNode content = answer.putObject("content");
         if (schemas.has(route.toString()) || route.otherAnswers().isEmpty()) {
-            content.putObject(JSON).set("schema", schema(route.toString()));
+            content.putObject(JSON).set("schema", answerSchema(route));
         }
         route.otherAnswers().forEach(type -> content.putObject(type).set("schema", text()));
         return answer;
+    }
+
+    /** A route may answer with one object, or with a list for several. */
+    private ObjectNode answerSchema(Route route) {
+        ObjectNode one = schema(route.toString());
+        return schemas.has(route + " list")
+                ? Json.object().set("oneOf", Json.array().add(one).add(schema(route + " list")))
+                : one;
     }
 
     private static boolean redirects(Route route) {

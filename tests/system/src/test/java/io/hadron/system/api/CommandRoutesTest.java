@@ -46,6 +46,9 @@ class CommandRoutesTest {
         for (Step step : steps) {
             tour.play(step);
         }
+        for (Step part : Step.parse(resource("rare.txt"))) {
+            tour.widen(part);
+        }
     }
 
     @Test
@@ -143,11 +146,10 @@ class CommandRoutesTest {
             Shapes.dropBareNulls(tour.schemas);
             Files.writeString(SCHEMAS, Shapes.text(tour.schemas, "") + "\n");
         }
-        // Further findings come with time, and with the machine's disk.
+
         assertThat(
                         Shapes.differencesOfFields(
                                 "", Json.parse(Files.readString(SCHEMAS)), tour.schemas))
-                .filteredOn(difference -> !difference.matches("GET /findings.* is new"))
                 .as("-Dhadron.rewrite=true writes schemas.json anew")
                 .isEmpty();
     }

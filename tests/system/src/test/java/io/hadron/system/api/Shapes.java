@@ -23,7 +23,6 @@ final class Shapes {
                     "properties",
                     "spec",
                     "status",
-                    "series",
                     "inputs",
                     "outputs",
                     "result");
@@ -50,7 +49,14 @@ final class Shapes {
         }
         value.forEachEntry((name, field) -> {
             ObjectNode inner = schema.withObjectProperty("properties").withObjectProperty(name);
-            if (field.isObject() && MAPS.contains(name)) {
+            if (name.equals("series")) {
+                inner.put("type", "object")
+                        .putObject("additionalProperties")
+                        .put("type", "array")
+                        .putObject("items")
+                        .put("type", "number")
+                        .put("nullable", true);
+            } else if (field.isObject() && MAPS.contains(name)) {
                 inner.put("type", "object").put("additionalProperties", true);
             } else {
                 add(inner, field);

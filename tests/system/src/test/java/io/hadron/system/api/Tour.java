@@ -221,6 +221,22 @@ final class Tour implements AutoCloseable {
         }
     }
 
+    /** Adds a part of {@code rare.txt} to the schemas. */
+    void widen(Step step) throws IOException {
+        JsonNode part = Json.parse(step.marked('<'));
+        List<String> routes =
+                Stream.concat(Stream.of("error"), visited.stream())
+                        .filter(route ->
+                                route.replace("{namespace}/{name}", "S").matches(step.toString()))
+                        .toList();
+        assertThat(routes).as("the routes of %s", step).isNotEmpty();
+        for (String route : routes) {
+            ObjectNode schema =
+                    schemas.withObjectProperty(part.isArray() ? route + " list" : route);
+            Shapes.add(schema.get("items") instanceof ObjectNode row ? row : schema, part);
+        }
+    }
+
     @Override
     public void close() {
         try (node;
