@@ -132,7 +132,7 @@ public final class AuditTrail {
         String advice =
                 mayCreate
                         ? "Start it with: hadron cluster audit --all"
-                        : "The command `hadron cluster audit --all` starts it.";
+                        : "Reading the stream " + STREAM + " starts it.";
         return report(losses)
                 .withNoteIf(true, "This cluster has no audit trail of changes yet. " + advice);
     }
