@@ -11,6 +11,7 @@ import io.hadron.gateway.route.Answer;
 import io.hadron.operations.Json;
 import io.hadron.operations.LazyJson;
 import io.hadron.operations.data.ReceiptJson;
+import io.hadron.proto.ErrorCode;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -151,13 +152,18 @@ final class Receipts {
                 inDoubt
                         ? " Records with a null receipt may be stored or not."
                         : " Records with a null receipt are not stored; send only those again.";
+        // The gateway closes a publisher under a request, which the client takes for intended.
+        String advice =
+                fault.code() == ErrorCode.CANCELLED
+                        ? "The node is stopping, or the token has ended."
+                        : fault.advice();
         Fault told =
                 fault.during(upload.place(failedNumber))
                         .withOutcome(
                                 mayHaveStored()
                                         ? HadronException.Outcome.UNKNOWN
                                         : HadronException.Outcome.DEFINITE)
-                        .withAdvice((fault.advice() + rest).strip());
+                        .withAdvice((advice + rest).strip());
         return Answer.failure(
                         HadronException.of(told, failure), Json.object().set("receipts", json()))
                 .unbuffered();
