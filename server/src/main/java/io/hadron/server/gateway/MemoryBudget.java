@@ -18,8 +18,16 @@ public final class MemoryBudget {
 
     /** Returns false, and takes nothing, if there is no room. */
     public boolean tryReserve(long bytes) {
-        long room = (bytes <= SMALL_BYTES ? limit : limit - limit / 16) - bytes;
+        long room = mostUsedBefore(bytes);
         return used.getAndUpdate(now -> now <= room ? now + bytes : now) <= room;
+    }
+
+    public boolean hasRoom(long bytes) {
+        return used.get() <= mostUsedBefore(bytes);
+    }
+
+    private long mostUsedBefore(long bytes) {
+        return (bytes <= SMALL_BYTES ? limit : limit - limit / 16) - bytes;
     }
 
     public void release(long bytes) {

@@ -107,7 +107,7 @@ public final class PublishRoutes {
     }
 
     private void charge(Request request, long bytes) {
-        publishers.makeRoom(bytes);
+        publishers.awaitRoom(bytes);
         request.charge(bytes);
     }
 

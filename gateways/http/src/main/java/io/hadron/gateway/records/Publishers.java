@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,8 @@ final class Publishers {
     private static final int BATCHES_A_BUFFER = 8;
     private static final int PARTITION_BYTES = 1 << 10;
     private static final Duration IDLE_TIME = Duration.ofSeconds(30);
+    private static final Duration ROOM_WAIT = Duration.ofSeconds(2);
+    private static final Duration ROOM_POLL = Duration.ofMillis(1);
 
     /** Requests with equal targets share a publisher. */
     record Target(HadronClient client, String stream, Acks acks, Duration timeout) {}
@@ -50,6 +54,7 @@ final class Publishers {
 
     private final MemoryBudget budget;
     private final LongSupplier nanoClock;
+    private final AtomicBoolean awaited = new AtomicBoolean();
 
     /** The least recently used one comes first. */
     private final Map<Key, Kept> kept = new LinkedHashMap<>(16, 0.75f, true);
@@ -190,10 +195,25 @@ final class Publishers {
     }
 
     /** Closes idle publishers while the budget lacks room for this many bytes. */
-    void makeRoom(long bytes) {
+    private void makeRoom(long bytes) {
         long mostUsed = budget.limit() - budget.limit() / 8 - bytes;
         if (budget.used() > mostUsed) {
             closeIdle(_ -> budget.used() > mostUsed);
+        }
+    }
+
+    /**
+     * Makes room, and lets one request at a time wait a little for it. The others fail and return
+     * their bodies. Otherwise large bodies could fill the budget, and all fail together.
+     */
+    void awaitRoom(long bytes) {
+        makeRoom(bytes);
+        if (!budget.hasRoom(bytes) && awaited.compareAndSet(false, true)) {
+            long begun = nanoClock.getAsLong();
+            while (!budget.hasRoom(bytes) && nanoClock.getAsLong() - begun < ROOM_WAIT.toNanos()) {
+                LockSupport.parkNanos(ROOM_POLL.toNanos());
+            }
+            awaited.set(false);
         }
     }
 

@@ -177,4 +177,17 @@ class RecordLimitsTest {
     void documentsPayForTheItemsOfTheirLists() {
         TestNode.open().http().post("/plan", "[" + "a,".repeat(600_000) + "]").error(413);
     }
+
+    @Test
+    void oneUploadWaitsForTheMemoryOfTheOthers() throws InterruptedException {
+        MemoryBudget budget = new MemoryBudget(100);
+        budget.tryReserve(100);
+        Publishers publishers = new Publishers(budget, () -> 0);
+        Thread first = Thread.ofPlatform().daemon().start(() -> publishers.awaitRoom(50));
+        TestNode.until(() -> first.getState() == Thread.State.TIMED_WAITING);
+        publishers.awaitRoom(50);
+        assertThat(first.isAlive()).isTrue();
+        budget.release(50);
+        first.join();
+    }
 }
