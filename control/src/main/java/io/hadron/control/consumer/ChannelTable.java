@@ -242,6 +242,7 @@ public final class ChannelTable {
     /** Passes the clients' credit on to the machine, as far as their sockets keep up. */
     void passCreditOn() {
         for (DeliveryChannel channel : List.copyOf(byMember.values())) {
+            channel.sendUnsent(wake);
             int portion = channel.takePortion(recordBytes, wake);
             if (portion > 0 && channel.pulls()) {
                 leader.step(new ConsumerInput.Demanded(channel.group(), channel.member(), portion));
@@ -292,6 +293,7 @@ public final class ChannelTable {
             batches.forEach(batch -> batch.payload().release());
         } else {
             channel.push(deliver, batches);
+            channel.sendUnsent(wake);
             if (channel.needsNextPortion()) {
                 leader.wake();
             }

@@ -13,6 +13,8 @@ import io.hadron.proto.wire.DeliveredRange;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Subscribed;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,9 @@ final class DeliveryChannel {
 
     private int passedDemand;
 
+    /** Deliveries to a puller that have waited for their commit, and now wait for the socket. */
+    private final Deque<Unsent> unsent = new ArrayDeque<>(0);
+
     private long allowance;
     private long passed;
 
@@ -60,6 +65,8 @@ final class DeliveryChannel {
     private boolean delivered;
     private boolean rationed;
     private volatile boolean awaitingSocket;
+
+    private record Unsent(ConsumerEffect.Deliver deliver, List<StoredBatch> batches) {}
 
     private static final class OpenDelivery {
         final OffsetRanges offsets;
@@ -249,12 +256,33 @@ final class DeliveryChannel {
         allowance = Math.min(MAX_CREDIT, allowance + Math.min(MAX_CREDIT, count));
     }
 
-    /** Sends a delivery; takes over a reference of each batch. */
+    /**
+     * Sends a delivery, or queues it for {@link #sendUnsent}; takes over a reference of each batch.
+     */
     void push(ConsumerEffect.Deliver deliver, List<StoredBatch> batches) {
         if (closed) {
             batches.forEach(batch -> batch.payload().release());
             return;
         }
+        if (pulls()) {
+            unsent.add(new Unsent(deliver, batches));
+        } else {
+            send(deliver, batches);
+        }
+    }
+
+    /** Sends a puller's deliveries while its socket has room. The action runs when more fit. */
+    void sendUnsent(Runnable again) {
+        while (!unsent.isEmpty() && !isCongested()) {
+            Unsent next = unsent.remove();
+            send(next.deliver, next.batches);
+        }
+        if (!unsent.isEmpty() && !awaitingSocket) {
+            awaitSocket(again);
+        }
+    }
+
+    private void send(ConsumerEffect.Deliver deliver, List<StoredBatch> batches) {
         DeliveryToken token = deliver.token();
 
         Delivery.Builder header =
@@ -288,13 +316,15 @@ final class DeliveryChannel {
     /** Ends the channel with an error. */
     void fail(Failure failure) {
         if (!closed) {
-            closed = true;
+            close();
             feed.end(failure);
         }
     }
 
     void close() {
         closed = true;
+        unsent.forEach(each -> each.batches.forEach(batch -> batch.payload().release()));
+        unsent.clear();
     }
 
     boolean isClosed() {
