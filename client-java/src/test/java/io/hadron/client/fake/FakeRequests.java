@@ -268,6 +268,7 @@ final class FakeRequests {
                 Method.OFFSET,
                 id,
                 OffsetResponse.newBuilder()
+                        .setHidden(0)
                         .setOffset(resolve(log, request.getStart()))
                         .setCommittedEnd(log.end())
                         .build());
