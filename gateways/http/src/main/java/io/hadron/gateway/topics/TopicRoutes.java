@@ -10,7 +10,6 @@ import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
 import io.hadron.operations.Json;
-import io.hadron.operations.OperationFailure;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.topic.TopicJson;
 import io.hadron.server.gateway.MemoryBudget;
@@ -73,9 +72,7 @@ public final class TopicRoutes {
     }
 
     private static Answer request(Request request) {
-        if (!request.timeout().isPositive()) {
-            throw OperationFailure.usage("the timeout is 0", "Give a time such as timeout=5s.");
-        }
+
         Event event = new Upload(request, request::charge).single();
         CompletableFuture<TopicMessage> reply =
                 request.client()
