@@ -329,6 +329,9 @@ final class Walls {
         return noClasses()
                 .that()
                 .resideInAnyPackage("io.hadron.operations..", "io.hadron.gateway..")
+                // It lists the console's files on the class path, and sees no request.
+                .and()
+                .doNotHaveFullyQualifiedName("io.hadron.gateway.console.Resources")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
