@@ -49,7 +49,7 @@ final class PasswordCheck {
                 || password.codePointCount(0, password.length()) > Authenticator.MAX_PASSWORD) {
             return completedFuture(new Refused(Refusals.WRONG_PASSWORD));
         }
-        OptionalLong delayMs = wrong.delayMs(host);
+        OptionalLong delayMs = wrong.delayMs(host, user);
         if (delayMs.isEmpty()) {
             return completedFuture(new Refused(TOO_MANY));
         }
@@ -75,7 +75,7 @@ final class PasswordCheck {
                     new Proof.Password(user),
                     clocks.wall().millis() + LIFETIME_MS);
         }
-        wrong.count(host);
+        wrong.count(host, name);
         // An unknown name stays out of the audit trail: it may be a password in the wrong field.
         return new Refused(Refusals.WRONG_PASSWORD, user == null ? "" : "User/" + name);
     }

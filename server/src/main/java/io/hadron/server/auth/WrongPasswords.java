@@ -10,7 +10,11 @@ import java.util.function.LongSupplier;
 /**
  * Slows down an address after five wrong passwords. The delay comes before the check, so hanging up
  * saves no time. A right password does not reset the count: a user could otherwise guess the
- * passwords of others between logins. Thread-safe.
+ * passwords of others between logins.
+ *
+ * <p>The users behind a proxy share an address. So names with five wrong passwords of their own
+ * move to a second line of that address, and a script with an old password does not crowd out the
+ * others. Thread-safe.
  */
 final class WrongPasswords {
     static final int MAX_ADDRESSES = 10_000;
@@ -28,7 +32,8 @@ final class WrongPasswords {
     }
 
     private final LongSupplier steadyMs;
-    private final SequencedMap<String, Attempts> byAddress = new LinkedHashMap<>();
+    private final SequencedMap<String, Attempts> byLine = new LinkedHashMap<>();
+    private final SequencedMap<String, Attempts> byName = new LinkedHashMap<>();
 
     WrongPasswords(LongSupplier steadyMs) {
         this.steadyMs = steadyMs;
@@ -38,9 +43,9 @@ final class WrongPasswords {
      * Gives an attempt its turn. Returns the delay, or nothing if too many attempts of the address
      * wait.
      */
-    synchronized OptionalLong delayMs(String host) {
+    synchronized OptionalLong delayMs(String host, String user) {
         long now = steadyMs.getAsLong();
-        Attempts attempts = recent(key(host), now);
+        Attempts attempts = recent(byLine, line(host, user, now), now);
         if (attempts.wrong < FREE_ATTEMPTS) {
             return OptionalLong.of(0);
         }
@@ -54,20 +59,37 @@ final class WrongPasswords {
         return OptionalLong.of(attempts.lastTurnMs - now);
     }
 
-    synchronized void count(String host) {
+    synchronized void count(String host, String user) {
         long now = steadyMs.getAsLong();
-        String key = key(host);
-        Attempts attempts = recent(key, now);
-        attempts.wrong++;
-        attempts.lastWrongMs = now;
-        byAddress.putLast(key, attempts);
-        if (byAddress.size() > MAX_ADDRESSES) {
-            byAddress.pollFirstEntry();
+        touch(byLine, line(host, user, now), now).wrong++;
+        if (++touch(byName, name(host, user), now).wrong == FREE_ATTEMPTS) {
+            Attempts second = touch(byLine, line(host, user, now), now);
+            second.wrong = Math.max(second.wrong, FREE_ATTEMPTS);
         }
     }
 
-    private Attempts recent(String key, long now) {
-        Attempts known = byAddress.get(key);
+    private String line(String host, String user, long now) {
+        return key(host)
+                + (recent(byName, name(host, user), now).wrong < FREE_ATTEMPTS ? "" : " second");
+    }
+
+    /** Keeps only a hash: the name may be long, or a password in the wrong field. */
+    private static String name(String host, String user) {
+        return key(host) + " " + user.hashCode();
+    }
+
+    private static Attempts touch(SequencedMap<String, Attempts> table, String key, long now) {
+        Attempts attempts = recent(table, key, now);
+        attempts.lastWrongMs = now;
+        table.putLast(key, attempts);
+        if (table.size() > MAX_ADDRESSES) {
+            table.pollFirstEntry();
+        }
+        return attempts;
+    }
+
+    private static Attempts recent(SequencedMap<String, Attempts> table, String key, long now) {
+        Attempts known = table.get(key);
         return known == null || now - known.lastWrongMs >= FORGET_MS ? new Attempts() : known;
     }
 

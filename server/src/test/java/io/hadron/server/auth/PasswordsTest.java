@@ -74,27 +74,48 @@ class PasswordsTest {
         List<Long> delays = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             String host = "[2001:db8::" + i + "]";
-            delays.add(wrong.delayMs(host).orElseThrow());
+            delays.add(wrong.delayMs(host, "ann").orElseThrow());
             cluster.steadyMs.addAndGet(delays.getLast());
-            wrong.count(host);
+            wrong.count(host, "ann");
         }
         assertThat(delays).containsExactly(0L, 0L, 0L, 0L, 0L, 250L, 500L, 1_000L, 2_000L, 2_000L);
-        assertThat(wrong.delayMs("2001:db8::1")).hasValue(2_000);
-        assertThat(wrong.delayMs("2001:db8::1")).as("a parallel attempt").isEmpty();
-        assertThat(wrong.delayMs("2001:db8:1::1")).hasValue(0);
+        assertThat(wrong.delayMs("2001:db8::1", "ann")).hasValue(2_000);
+        assertThat(wrong.delayMs("2001:db8::1", "ann")).as("a parallel attempt").isEmpty();
+        assertThat(wrong.delayMs("2001:db8:1::1", "ann")).hasValue(0);
         cluster.steadyMs.addAndGet(WrongPasswords.FORGET_MS);
-        assertThat(wrong.delayMs("2001:db8::1")).hasValue(0);
+        assertThat(wrong.delayMs("2001:db8::1", "ann")).hasValue(0);
+    }
+
+    @Test
+    void aScriptWithAnOldPasswordDoesNotCrowdOutItsNeighbours() {
+        for (int i = 0; i < 20; i++) {
+            wrong.count("192.0.2.1", "script");
+        }
+        assertThat(wrong.delayMs("192.0.2.1", "script")).hasValue(2_000);
+        assertThat(wrong.delayMs("192.0.2.1", "script")).isEmpty();
+        assertThat(wrong.delayMs("192.0.2.1", "ann")).hasValue(250);
+    }
+
+    @Test
+    void guessesForManyNamesShareTwoLines() {
+        for (int i = 0; i < 100; i++) {
+            wrong.count("192.0.2.1", "user" + i % 10);
+        }
+        assertThat(wrong.delayMs("192.0.2.1", "user0")).hasValue(2_000);
+        assertThat(wrong.delayMs("192.0.2.1", "user1")).isEmpty();
+        assertThat(wrong.delayMs("192.0.2.1", "ann")).hasValue(2_000);
+        assertThat(wrong.delayMs("192.0.2.1", "bob")).isEmpty();
     }
 
     @Test
     void theOldestAddressMakesRoom() {
         for (int i = 0; i < 5; i++) {
-            wrong.count("192.0.2.1");
+            wrong.count("192.0.2.1", "ann");
         }
         for (int i = 0; i < WrongPasswords.MAX_ADDRESSES; i++) {
-            wrong.count("10.0." + i / 256 + "." + i % 256);
+            wrong.count("10.0." + i / 256 + "." + i % 256, "ann");
         }
-        assertThat(wrong.delayMs("192.0.2.1")).hasValue(0);
+        assertThat(wrong.delayMs("192.0.2.1", "ann")).hasValue(0);
     }
 
     @Test
