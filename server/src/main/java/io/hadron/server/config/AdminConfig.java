@@ -27,6 +27,11 @@ public record AdminConfig(
                                 "The client secret for logins with OpenID Connect, if the provider needs one.")
                 String clientSecret,
         @Setting(
+                        value = "",
+                        doc =
+                                "The name of the Issuer that gets admin.clientSecret. Needed if several providers allow logins.")
+                String clientIssuer,
+        @Setting(
                         value = "1000",
                         doc =
                                 "Most HTTP connections. The oldest idle one makes room for a new one."
@@ -50,6 +55,7 @@ public record AdminConfig(
                 url.isEmpty() || isBaseUrl(url),
                 "admin.url must look like https://example.com or http://example.com:7480/prefix");
         clientSecret = clientSecret.strip();
+        clientIssuer = clientIssuer.strip();
         Checks.that(
                 maxConnections >= 10 && maxConnections <= 100_000,
                 "admin.maxConnections must be 10 to 100000");

@@ -51,7 +51,8 @@ record NodeGatewayHost(
 
     @Override
     public IssuerLogins issuers() {
-        return new CodeFlow(this::loginIssuers, config.admin().clientSecret());
+        return new CodeFlow(
+                this::loginIssuers, config.admin().clientSecret(), config.admin().clientIssuer());
     }
 
     @Override

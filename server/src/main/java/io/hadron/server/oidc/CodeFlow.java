@@ -37,16 +37,20 @@ public final class CodeFlow implements IssuerLogins {
 
     private final Supplier<Map<String, IssuerSpec>> issuers;
     private final String clientSecret;
+    private final String clientIssuer;
     private final Map<KeySource, Known> known = new ConcurrentHashMap<>();
     private volatile long loggedNanos = System.nanoTime() - KEEP_NANOS;
 
     /**
      * @param issuers the Issuers with {@code login: true}, by name
      * @param clientSecret empty for a public client
+     * @param clientIssuer the name of the Issuer that gets the secret; empty = the only provider
      */
-    public CodeFlow(Supplier<Map<String, IssuerSpec>> issuers, String clientSecret) {
+    public CodeFlow(
+            Supplier<Map<String, IssuerSpec>> issuers, String clientSecret, String clientIssuer) {
         this.issuers = issuers;
         this.clientSecret = clientSecret;
+        this.clientIssuer = clientIssuer;
     }
 
     @Override
@@ -118,7 +122,10 @@ public final class CodeFlow implements IssuerLogins {
                             + (answer.get("error") instanceof String error
                                             && error.matches("\\w{1,64}")
                                     ? ": " + error
-                                    : ""));
+                                    : "")
+                            + (clientSecret.isEmpty() || getsSecret(attempt, issuer)
+                                    ? ""
+                                    : "; it got no secret, since admin.clientIssuer does not name its Issuer"));
         }
         checkBinding(token, issuer, attempt);
         return token;
@@ -133,7 +140,7 @@ public final class CodeFlow implements IssuerLogins {
         fields.put("redirect_uri", attempt.callback());
         fields.put("code_verifier", attempt.verifier());
         Map<String, String> headers = Map.of();
-        if (clientSecret.isEmpty()) {
+        if (!getsSecret(attempt, issuer)) {
             fields.put("client_id", issuer.audience());
         } else if (provider.lists(TOKEN_METHODS, "client_secret_post")
                 && !provider.lists(TOKEN_METHODS, "client_secret_basic")) {
@@ -151,6 +158,18 @@ public final class CodeFlow implements IssuerLogins {
         try (IssuerHttp http = new IssuerHttp(issuer.authorities(), PATIENCE)) {
             return http.post(provider.address("token_endpoint"), headers, form(fields));
         }
+    }
+
+    /** With the secret of another provider, a provider could act as this client there. */
+    private boolean getsSecret(Attempt attempt, IssuerSpec issuer) {
+        if (clientSecret.isEmpty()) {
+            return false;
+        }
+        return clientIssuer.isEmpty()
+                ? issuers.get().values().stream()
+                        .map(IssuerSpec::issuer)
+                        .allMatch(issuer.issuer()::equals)
+                : clientIssuer.equals(attempt.issuer());
     }
 
     private static void checkBinding(String token, IssuerSpec issuer, Attempt attempt)

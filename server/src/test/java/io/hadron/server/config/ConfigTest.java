@@ -46,6 +46,7 @@ class ConfigTest {
                     "admin.api=auto",
                     "admin.url=",
                     "admin.clientSecret=",
+                    "admin.clientIssuer=",
                     "admin.maxConnections=1000",
                     "admin.tls.certificate=",
                     "admin.tls.key=",

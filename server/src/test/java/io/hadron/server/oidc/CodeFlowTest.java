@@ -41,7 +41,7 @@ class CodeFlowTest {
                          "token_endpoint_auth_methods_supported": ["%2$s"]}
                         """
                                 .formatted(issuer.url, method)));
-        return new CodeFlow(() -> Map.of("corp", issuer.spec(rule)), secret);
+        return new CodeFlow(() -> Map.of("corp", issuer.spec(rule)), secret, "");
     }
 
     private JWTClaimsSet.Builder claims() {
@@ -87,6 +87,22 @@ class CodeFlowTest {
     }
 
     @Test
+    void amongSeveralProvidersOnlyTheNamedOneGetsTheSecret() throws Exception {
+        var _ = flow("", "client_secret_post", SRE);
+        gives(claims());
+        var both = Map.of("corp", issuer.spec(SRE), "partner", spec(issuer.url + "/partner", SRE));
+        for (String named : List.of("", "partner", "corp")) {
+            new CodeFlow(() -> both, "sesame", named).idToken(ATTEMPT, "c", issuer.url);
+        }
+        assertThat(posted).map(form -> form.contains("sesame")).containsExactly(false, false, true);
+
+        issuer.pages.put("/token", FakeIssuer.page(401, "{\"error\":\"invalid_client\"}"));
+        CodeFlow unnamed = new CodeFlow(() -> both, "sesame", "");
+        assertThatThrownBy(() -> unnamed.idToken(ATTEMPT, "c", issuer.url))
+                .hasMessageContaining("admin.clientIssuer");
+    }
+
+    @Test
     void tokensOfOtherLoginsAreRefused() throws Exception {
         CodeFlow flow = flow("", "none", SRE);
         for (String claim : List.of("nonce", "iss", "aud", "azp")) {
@@ -125,7 +141,7 @@ class CodeFlowTest {
         assertThat(PublicIssuers.admitsAnybody(spec("https://accounts.google.com", SRE))).isFalse();
         IssuerSpec consumers =
                 spec(issuer.url + "/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0", EVERYBODY);
-        CodeFlow flow = new CodeFlow(() -> Map.of("corp", consumers), "");
+        CodeFlow flow = new CodeFlow(() -> Map.of("corp", consumers), "", "");
         assertThatThrownBy(() -> flow.loginPage(ATTEMPT)).hasMessageContaining("needs a claim");
         assertThatThrownBy(() -> flow.idToken(ATTEMPT, "c", ""))
                 .hasMessageContaining("needs a claim");
