@@ -2,6 +2,7 @@ package io.hadron.gateway.caller;
 
 import io.hadron.server.gateway.GatewayHost;
 import io.hadron.server.gateway.HttpExchange;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -10,9 +11,9 @@ import java.util.stream.Stream;
  * A cookie that scripts cannot read. Browsers send cookies to all ports of a host, so the name
  * tells clusters apart.
  *
- * @param behindTls true if admin.url begins with https
+ * @param url the setting admin.url, which may be empty
  */
-public record Cookie(String name, String sameSite, Duration life, boolean behindTls) {
+public record Cookie(String name, String sameSite, Duration life, URI url) {
     private static final int ID_DIGITS = 12;
 
     public static Cookie of(GatewayHost host, String purpose, String sameSite, Duration life) {
@@ -21,7 +22,7 @@ public record Cookie(String name, String sameSite, Duration life, boolean behind
                 "hadron-" + purpose + "-" + id.substring(id.length() - ID_DIGITS),
                 sameSite,
                 life,
-                host.config().admin().url().startsWith("https:"));
+                URI.create(host.config().admin().url()));
     }
 
     /** Holds the secret of a session, which every node accepts. */
@@ -54,11 +55,19 @@ public record Cookie(String name, String sameSite, Duration life, boolean behind
         return name
                 + "="
                 + value
-                + "; Path=/; Max-Age="
+                + "; Path="
+                + prefix(request)
+                + "/; Max-Age="
                 + age.toSeconds()
                 + "; HttpOnly; SameSite="
                 + sameSite
                 + (isSecure(request) ? "; Secure" : "");
+    }
+
+    /** Other programs behind the same proxy must not get the cookie. */
+    private String prefix(HttpExchange request) {
+        String host = String.valueOf(request.header("Host"));
+        return host.equalsIgnoreCase(url.getRawAuthority()) ? url.getRawPath() : "";
     }
 
     /** A proxy may end TLS. The origin then shows the browser's side of it. */
@@ -66,6 +75,6 @@ public record Cookie(String name, String sameSite, Duration life, boolean behind
         String origin = Objects.requireNonNullElse(request.header("Origin"), "");
         return request.isTls()
                 || origin.startsWith("https:")
-                || (behindTls && !origin.startsWith("http:"));
+                || ("https".equals(url.getScheme()) && !origin.startsWith("http:"));
     }
 }
