@@ -11,7 +11,9 @@ import java.util.List;
 /** Bounds the logins in progress, which strangers can begin. No address takes all places. */
 final class LoginLimit {
     static final int MAX_LOGINS = 64;
-    static final int MAX_OF_ADDRESS = 8;
+
+    /** All users behind a proxy have one address. */
+    static final int MAX_OF_ADDRESS = 32;
 
     /** One machine can use a whole IPv6 network. */
     private static final int NETWORK_BYTES = 8;

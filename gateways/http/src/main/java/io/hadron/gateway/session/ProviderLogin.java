@@ -2,6 +2,7 @@ package io.hadron.gateway.session;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
+import io.hadron.gateway.caller.Caller;
 import io.hadron.gateway.caller.Cookie;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Param;
@@ -47,7 +48,10 @@ final class ProviderLogin {
 
     private final IssuerLogins issuers;
     private final GatewayAccess access;
-    private final LoginLimit logins;
+
+    /** Apart from the other logins, which must work while a provider hangs. */
+    private final LoginLimit logins = new LoginLimit();
+
     private final String url;
     private final Cookie session;
     private final Cookie pending;
@@ -76,10 +80,9 @@ final class ProviderLogin {
         }
     }
 
-    ProviderLogin(GatewayHost host, LoginLimit logins) {
+    ProviderLogin(GatewayHost host) {
         this.issuers = host.issuers();
         this.access = host.access();
-        this.logins = logins;
         this.url = host.config().admin().url();
         this.session = Cookie.session(host);
         this.pending = Cookie.of(host, "login", "Lax", Duration.ofMinutes(10));
@@ -129,7 +132,7 @@ final class ProviderLogin {
             return failed(
                     exchange,
                     "",
-                    "this browser did not begin the login at this address, or began it more than ten minutes ago",
+                    "this browser did not begin the login at this address, began it more than ten minutes ago, or has begun another since",
                     "Sign in again from this page.");
         }
         return orFailure(exchange, login.next(), () -> finish(request, login))
@@ -171,12 +174,15 @@ final class ProviderLogin {
     }
 
     /** Answers with the JSON, and once with the failure of the browser's last login. */
-    Answer withLastFailure(HttpExchange exchange, ObjectNode json) {
+    Answer withLastFailure(HttpExchange exchange, @Nullable Caller caller, ObjectNode json) {
         List<String> texts = CookieFields.unpack(failure.valueIn(exchange), 2);
         if (texts.isEmpty()) {
             return Answer.json(json);
         }
-        json.putObject("loginError").put("message", texts.get(0)).put("advice", texts.get(1));
+        // The Back button or any site can call the callback. That must not interrupt a console.
+        if (caller == null || (caller.isAnonymous() && !names().isEmpty())) {
+            json.putObject("loginError").put("message", texts.get(0)).put("advice", texts.get(1));
+        }
         return Answer.json(json).header("Set-Cookie", failure.clear(exchange));
     }
 

@@ -45,7 +45,7 @@ public final class SessionRoutes {
         this.callers = callers;
         this.access = host.access();
         this.session = Cookie.session(host);
-        this.providers = new ProviderLogin(host, logins);
+        this.providers = new ProviderLogin(host);
     }
 
     public List<Route> routes() {
@@ -77,7 +77,13 @@ public final class SessionRoutes {
                                         .putNull("caller")
                                         .put("mode", host.config().security().mode().word()))
                         : describe(caller);
-        return providers.withLastFailure(request.exchange(), json);
+        HttpExchange exchange = request.exchange();
+        Answer answer = providers.withLastFailure(exchange, caller, json);
+        // With the cookie of an ended session, each poll of a forgotten tab would be a failed
+        // login.
+        return caller == null && !session.valueIn(exchange).isEmpty()
+                ? answer.header("Set-Cookie", session.clear(exchange))
+                : answer;
     }
 
     /** Returns null for a browser that must sign in. A wrong bearer token stays an error. */

@@ -73,13 +73,9 @@ class SessionRoutesTest {
                 .admin()
                 .access()
                 .revokeToken(login.ok().get("caller").asText().replace("token:", ""));
-        assertThat(
-                        stranger.with("Cookie", cookie(login))
-                                .get("/session")
-                                .ok()
-                                .get("caller")
-                                .isNull())
-                .isTrue();
+        Reply shown = stranger.with("Cookie", cookie(login)).get("/session");
+        assertThat(shown.ok().get("caller").isNull()).isTrue();
+        assertThat(shown.header("Set-Cookie")).startsWith("hadron-session-").contains("Max-Age=0");
     }
 
     @Test
@@ -118,6 +114,16 @@ class SessionRoutesTest {
             Reply shown = stranger.with("Cookie", cookie(back)).get("/session");
             assertThat(shown.ok().at("/loginError/message").asText())
                     .contains("did not begin the login");
+            assertThat(shown.header("Set-Cookie")).contains("Max-Age=0");
+        }
+    }
+
+    @Test
+    void aStrayCallbackDoesNotInterruptAConsole() {
+        for (Http http : List.of(node.http(), TestNode.open().http())) {
+            Reply back = http.get("/session/callback?code=c&state=used");
+            Reply shown = http.with("Cookie", cookie(back)).get("/session");
+            assertThat(shown.ok().has("loginError")).isFalse();
             assertThat(shown.header("Set-Cookie")).contains("Max-Age=0");
         }
     }
