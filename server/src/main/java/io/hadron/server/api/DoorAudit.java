@@ -5,6 +5,7 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.proto.wire.Change;
@@ -30,6 +31,12 @@ import org.jspecify.annotations.Nullable;
 final class DoorAudit {
     /** A change set with more objects is recorded without the fields of most. */
     private static final int MAX_DETAILED = 200;
+
+    /**
+     * Every open console reads these. A record a minute for each would push changes out of the
+     * trail.
+     */
+    private static final List<String> FIGURES = List.of("Stream/" + SystemStreams.METRICS);
 
     private final AuditSink sink;
     private final Supplier<MetadataView> metadata;
@@ -78,12 +85,12 @@ final class DoorAudit {
 
     /** Notes an allowed request for a channel. */
     void opened(Caller caller, Operation<?> operation, Object request, Needs needs) {
-        if (operation.audited != Audited.NOT) {
-            sink.record(
-                    AuditEvent.read(
-                            caller,
-                            operation.name(),
-                            AuditSubject.of(request, needs, metadata.get()).objects()));
+        if (operation.audited == Audited.NOT) {
+            return;
+        }
+        List<String> objects = AuditSubject.of(request, needs, metadata.get()).objects();
+        if (!objects.equals(FIGURES)) {
+            sink.record(AuditEvent.read(caller, operation.name(), objects));
         }
     }
 
