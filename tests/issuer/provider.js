@@ -1,6 +1,7 @@
 // An OpenID Connect provider on a free loopback port. It prints its address, and ends when its
 // standard input does. Each client is named after the algorithm of its access tokens.
-// If CALLBACK is set, browsers can sign in to the client "console". An account is in the group of its name.
+// If CALLBACK is set, browsers can sign in to the clients "console" and "confidential", which has a secret.
+// An account is in the group of its name.
 import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -28,6 +29,11 @@ if (process.env.CALLBACK) {
   clients.push({
     client_id: "console",
     token_endpoint_auth_method: "none",
+    redirect_uris: [process.env.CALLBACK],
+  });
+  clients.push({
+    client_id: "confidential",
+    client_secret: process.env.CLIENT_SECRET,
     redirect_uris: [process.env.CALLBACK],
   });
 }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** A node in the test's process. Its client and its HTTP calls have all rights. */
 final class ConsoleNode implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("hadron.browser.seconds", 90));
+    static final String CLIENT_SECRET = "needs +/:% encoding";
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Map<String, ConsoleNode> SHARED = new HashMap<>();
@@ -37,6 +38,8 @@ final class ConsoleNode implements AutoCloseable {
     private ConsoleNode(Map<String, String> settings) throws Exception {
         data = Files.createTempDirectory("hadron-console");
         Map<String, String> all = new HashMap<>(settings);
+        all.put("HADRON_ADMIN_CLIENT_SECRET", CLIENT_SECRET);
+        all.put("HADRON_ADMIN_CLIENT_ISSUER", "confidential");
         all.put("HADRON_NODE_DATA", data.toString());
         for (String port : List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")) {
             all.putIfAbsent("HADRON_" + port + "_PORT", "0");

@@ -39,6 +39,7 @@ class ProviderLoginTest extends BrowserTest {
                 new ProcessBuilder("node", "../issuer/provider.js").redirectErrorStream(true);
         builder.environment().keySet().retainAll(List.of("PATH"));
         builder.environment().put("CALLBACK", base() + "/api/v1/session/callback");
+        builder.environment().put("CLIENT_SECRET", ConsoleNode.CLIENT_SECRET);
         provider = builder.start();
         issuer =
                 provider.inputReader()
@@ -72,8 +73,8 @@ class ProviderLoginTest extends BrowserTest {
         page.navigate(base() + "/console/#/nodes");
     }
 
-    private void signInAs(String account) {
-        byRole(AriaRole.LINK, "Sign in with staff").click();
+    private void signInAs(String issuerName, String account) {
+        byRole(AriaRole.LINK, "Sign in with " + issuerName).click();
         page.locator("[name=account]").fill(account);
         page.keyboard().press("Enter");
     }
@@ -86,10 +87,10 @@ class ProviderLoginTest extends BrowserTest {
     @Test
     void oneLineLetsTheWholeOrganisationLook() {
         securedNode().apply(document);
-        signInAs("");
+        signInAs("staff", "");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("access_denied");
 
-        signInAs("ann");
+        signInAs("staff", "ann");
         assertThat(session()).contains("\"issuer:staff/ann\"", "\"roles\":[\"viewer\"]");
         assertThat(page).hasURL(base() + "/console/#/nodes");
         assertThat(page.request().put(base() + "/api/v1/streams/default/s").status())
@@ -104,9 +105,21 @@ class ProviderLoginTest extends BrowserTest {
     }
 
     @Test
+    void theProviderAcceptsTheClientSecret() {
+        securedNode().apply(document.replaceAll("staff|console", "confidential"));
+        try {
+            signInAs("confidential", "ann");
+            assertThat(session()).contains("issuer:confidential/ann");
+        } finally {
+            allowStatus(401);
+            securedNode().http("POST", "/delete?object=Issuer/confidential", "");
+        }
+    }
+
+    @Test
     void claimsDecideAndAChangedIssuerEndsItsSessions() {
         securedNode().apply(document);
-        signInAs("sre");
+        signInAs("staff", "sre");
         assertThat(session()).contains("\"cluster\":\"operate\"");
 
         allowStatus(401);
