@@ -43,14 +43,24 @@ public final class Findings {
      * @param namespace of the groups and pipelines; empty = all
      */
     public Report<List<Finding>> check(Call call, String namespace) {
+        return check(call, namespace, true);
+    }
+
+    /**
+     * @param ofCluster false leaves out nodes, certificates and transactions
+     */
+    public Report<List<Finding>> check(Call call, String namespace, boolean ofCluster) {
         Admin admin = call.admin();
         NotingCall letters = new NotingCall(call);
         Deadline deadline = Deadline.after(PATIENCE);
         Supplier<List<GroupInfo>> groups = deadline.begin(() -> admin.groups(namespace));
         Map<String, Supplier<List<Finding>>> checks = new LinkedHashMap<>();
-        checks.put("Nodes", deadline.begin(() -> ClusterFindings.of(admin.status())));
-        checks.put("Certificates", deadline.begin(() -> certificates(admin)));
-        checks.put("Transactions", deadline.begin(() -> ClusterFindings.of(admin.transactions())));
+        if (ofCluster) {
+            checks.put("Nodes", deadline.begin(() -> ClusterFindings.of(admin.status())));
+            checks.put("Certificates", deadline.begin(() -> certificates(admin)));
+            checks.put(
+                    "Transactions", deadline.begin(() -> ClusterFindings.of(admin.transactions())));
+        }
         checks.put("Groups", () -> FlowFindings.ofGroups(groups.get(), Instant.now()));
         checks.put(
                 "Pipelines",
@@ -63,7 +73,7 @@ public final class Findings {
                                 groups.get())));
 
         List<Finding> found = new ArrayList<>();
-        boolean forbidden = false;
+        boolean forbidden = !ofCluster;
         for (var check : checks.entrySet()) {
             try {
                 found.addAll(check.getValue().get());

@@ -2,6 +2,8 @@ package io.hadron.gateway.insight;
 
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.RoleSpec;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
@@ -75,8 +77,19 @@ public final class InsightRoutes {
 
     private Report<?> findings(Request request) {
         request.charge(BUILD_BYTES);
-        Report<List<Finding>> found = findings.check(request, request.get(Param.NAMESPACE));
+        Report<List<Finding>> found =
+                findings.check(request, request.get(Param.NAMESPACE), seesCluster(request));
         return Report.of(found.json().stream().map(Finding::json).toList(), found.notes());
+    }
+
+    /**
+     * Without the right, each poll would leave refusals in the audit trail, and put the caller's
+     * own transactions into a shared answer.
+     */
+    private boolean seesCluster(Request request) {
+        return host.config().security().mode() != SecurityMode.REQUIRED
+                || host.access().roles(request.admin().access().whoAmI().roles()).stream()
+                        .anyMatch(role -> role.cluster() != RoleSpec.ClusterRight.NONE);
     }
 
     private Report<?> series(Request request) {
