@@ -2,6 +2,7 @@ package io.hadron.gateway.deadletter;
 
 import static io.hadron.gateway.TestNode.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -133,7 +134,13 @@ class DeadLetterRoutesTest {
         assertThat(shown("state=sent", "value")).containsExactly("4");
         assertThat(sum(redrive("reason="), "redriven")).isZero();
         assertThat(sum(redrive("reason=tax"), "redriven")).isEqualTo(3);
-        JsonNode reasons = http.get(letters + "/reasons").ok().path("reasons");
+        JsonNode reasons =
+                await().atMost(TestNode.PATIENCE)
+                        .pollDelay(Duration.ZERO)
+                        .until(
+                                () -> http.get(letters + "/reasons").ok(),
+                                all -> all.path("complete").asBoolean())
+                        .path("reasons");
         assertThat(reasons.findValuesAsText("letters")).containsExactly("6", "3");
         assertThat(reasons.findValuesAsText("waiting")).containsExactly("5", "0");
 

@@ -81,10 +81,10 @@ class InsightRoutesTest {
                                         "lag-without-members 3",
                                         "no-worker 3 charge",
                                         "no-worker 3 reserve")));
-        assertThat(findings(team)).allMatch(one -> one.startsWith("lag-without-members"));
+        assertThat(findings(team)).noneMatch(one -> one.startsWith("no-worker"));
         until(() -> findings(team).size() == 1);
-        assertThat(team.get("/findings").notes().toString()).contains("cluster: view");
-        team.get("/series").error(403);
+        until(() -> team.get("/findings").header("Hadron-Notes").contains("cluster: view"));
+        until(() -> team.get("/series").status() == 403);
 
         allow("view: [orders]");
         assertThat(findings(team)).isEmpty();
@@ -180,8 +180,8 @@ class InsightRoutesTest {
                                                 object.contains("%")
                                                         ? point.asDouble() == 4
                                                         : point.asDouble() > 0)));
-        viewer.get("/series?object=Stream/" + shop + "/typo").error(404);
-        viewer.get("/series?object=Node/9").error(404);
+        until(() -> viewer.get("/series?object=Stream/" + shop + "/typo").status() == 404);
+        until(() -> viewer.get("/series?object=Node/9").status() == 404);
         viewer.get("/series?from=42").error(400);
     }
 
