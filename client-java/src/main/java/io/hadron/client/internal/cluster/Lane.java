@@ -52,9 +52,7 @@ public final class Lane {
         this(loop, connector, options, seed, new BatchCodec());
     }
 
-    /**
-     * @param codec stays open after a {@link #isShared shared} lane has closed
-     */
+    /** The codec stays open after a {@link #isShared shared} lane has closed. */
     public Lane(
             EventLoop loop,
             Connector connector,
@@ -113,9 +111,7 @@ public final class Lane {
         return loop;
     }
 
-    /**
-     * Returns true if other clients use this event loop too, so it outlives the lane. Any thread.
-     */
+    /** Returns true if other clients share the event loop, which outlives the lane. Any thread. */
     public boolean isShared() {
         return connector.isRelayed();
     }
@@ -378,10 +374,7 @@ public final class Lane {
         return left.compareTo(least) < 0 ? least : left;
     }
 
-    /**
-     * Repeats an action until it succeeds, fails with an error that is not retryable, or runs out
-     * of time.
-     */
+    /** Repeats an action until it succeeds, fails for good, or runs out of time. */
     public <T> CompletableFuture<T> retrying(
             String what, Duration time, Supplier<CompletableFuture<T>> action) {
         return retrying(what, time, backoff(), action);
