@@ -17,8 +17,7 @@ record OpenConsoles(AccessRun run, Broker node, HttpApi api) {
     private static final int CONSOLES = 20;
     private static final long POLL_MS = 2_000;
     private static final int WARM_POLLS = 2_000;
-    private static final List<String> POLLED =
-            List.of("/findings", "/series?from=15m", "/nodes", "/streams");
+    private static final List<String> POLLED = List.of("/findings", "/series?from=15m", "/cluster");
 
     void measure() throws IOException {
         try (HttpApi.Connection http = api.connect()) {
