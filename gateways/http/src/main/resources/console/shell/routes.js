@@ -71,6 +71,6 @@ export function trailOf(path) {
   return [
     section,
     ...(name ? [{ path: `${section.path}/${namespace}/${name}`, title: `${namespace}/${name}` }] : []),
-    ...(offset ? [{ path, title: `${partition}/${offset}` }] : []),
+    ...(offset ? [{ path, title: `Instance ${partition}/${offset}` }] : []),
   ];
 }

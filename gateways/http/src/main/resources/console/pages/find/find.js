@@ -22,7 +22,7 @@ import { useKeySearch } from './key-search.js';
 /** @type {Column<Instance>[]} */
 const INSTANCE_COLUMNS = [
   { title: 'Pipeline', width: 200, cell: ({ pipeline }) => pipeline },
-  { title: 'Instance', width: 96, mono: true, cell: ({ id }) => id },
+  { title: 'Instance id', width: 96, mono: true, cell: ({ id }) => id },
   { title: 'State', width: 128, cell: ({ state }) => html`<${Badge} state=${state} />` },
   { title: 'Stage', width: 128, optional: true, cell: ({ at }) => at },
   { title: 'Reason', cell: ({ reason }) => html`<${Text} value=${reason} />` },
@@ -32,7 +32,7 @@ const INSTANCE_COLUMNS = [
 /** @type {Column<Message>[]} */
 const MESSAGE_COLUMNS = [
   { title: 'Stream', width: 200, cell: ({ stream }) => stream },
-  { title: 'Message', width: 96, mono: true, cell: ({ partition, offset }) => `${partition}/${offset}` },
+  { title: 'Message id', width: 96, mono: true, cell: ({ partition, offset }) => `${partition}/${offset}` },
   { title: 'Value', mono: true, cell: ({ value }) => html`<${Text} value=${value} />` },
   { title: 'Time', width: 168, optional: true, cell: ({ timestamp }) => html`<${Time} value=${timestamp} />` },
 ];
@@ -56,7 +56,8 @@ export default function Find() {
     setRound(round + 1);
   };
   return html`
-    <${Page} title="Find a key" subtitle="The instances and the newest messages with exactly this key.">
+    <${Page} title="Find a key"
+      subtitle="The newest messages with exactly this key, and their runs through pipelines (instances).">
       <form class="row wrap" onSubmit=${submit}>
         <${Search} value=${typed} onChange=${setTyped} placeholder="Key" />
         <${Button} type="submit" kind="primary">Find<//>

@@ -30,7 +30,7 @@ const linkTo = (row) => instanceHref(row.pipeline, row.id);
 /** @type {import('../../kit/table.js').Column<InstanceRow>[]} */
 const COLUMNS = [
   {
-    title: 'Instance',
+    title: 'Instance id',
     width: 110,
     mono: true,
     cell: (row) => html`<a href=${linkTo(row)}>${row.id}${row.run > 1 && `#${row.run}`}</a>`,

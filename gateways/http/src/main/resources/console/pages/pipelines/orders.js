@@ -6,7 +6,7 @@ import { count, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Facts } from '../../kit/page.js';
 import { either, need } from '../../kit/rights.js';
-import { Text } from '../../kit/text.js';
+import { Text, visible } from '../../kit/text.js';
 import { canOnlyBeCancelled } from './model.js';
 
 /**
@@ -15,6 +15,13 @@ import { canOnlyBeCancelled } from './model.js';
  */
 
 const FOR_OPERATORS = ['retry', 'pause', 'resume'];
+const MAX_KEY_LENGTH = 48;
+
+/**
+ * People know an instance by its key. An id alone, such as 0/9, reads as a count.
+ * @param {Instance} instance
+ */
+const titleOf = ({ key, id }) => (key && key.length <= MAX_KEY_LENGTH ? visible(key) : `instance ${id}`);
 
 /**
  * Returns the rights, the request and the command of one order, so that the three cannot differ.
@@ -90,18 +97,19 @@ export function CancelParked(selection) {
 export function Retry({ instance }) {
   const { pipeline, id, at } = instance;
   return html`
-    <${Action} label="Retry" icon="rotate-ccw" kind="primary" title="Retry instance ${id}?"
+    <${Action} label="Retry" icon="rotate-ccw" kind="primary" title="Retry ${titleOf(instance)}?"
       unavailable=${canOnlyBeCancelled(instance) ? 'Its event is too large, so it can only be cancelled.' : ''}
-      ...${order('retry', pipeline, { instance: id })} done=${() => `Retried ${id}`}>
+      ...${order('retry', pipeline, { instance: id })} done=${() => `Retried ${titleOf(instance)}`}>
       <p>It gets all its attempts at <b>${at}</b> again. Stages that are done do not run again.</p>
     <//>`;
 }
 
 /** @param {{instance: Instance}} props */
-export function Cancel({ instance: { pipeline, id } }) {
+export function Cancel({ instance }) {
+  const { pipeline, id } = instance;
   return html`
-    <${Action} label="Cancel instance" icon="ban" title="Cancel instance ${id}?" typeName=${id}
-      ...${order('cancel', pipeline, { instance: id })} done=${() => `Cancelled ${id}`}>
+    <${Action} label="Cancel instance" icon="ban" title="Cancel ${titleOf(instance)}?" typeName=${id}
+      ...${order('cancel', pipeline, { instance: id })} done=${() => `Cancelled ${titleOf(instance)}`}>
       <p>Its remaining stages do not run. Outputs of finished stages stay.</p>
     <//>`;
 }
@@ -116,9 +124,9 @@ export function Rerun({ instance }) {
     ...stages.map(({ name }) => ({ value: name, label: `From ${name} on` })),
   ];
   return html`
-    <${Action} label="Rerun" icon="repeat" title="Run instance ${id} again?"
+    <${Action} label="Rerun" icon="repeat" title="Run ${titleOf(instance)} again?"
       unavailable=${canOnlyBeCancelled(instance) ? 'Its event was too large to be kept.' : ''}
-      ...${order('rerun', pipeline, { instance: id, from })} done=${() => `Started ${id} again`}>
+      ...${order('rerun', pipeline, { instance: id, from })} done=${() => `Started ${titleOf(instance)} again`}>
       <p>The stages write their outputs again. The idempotency key is new, so other systems repeat their work.</p>
       <${Field} label="Stages" hint="Stages that were never done run in any case.">
         <${Select} label="Stages" value=${from} options=${options} onChange=${setFrom} />

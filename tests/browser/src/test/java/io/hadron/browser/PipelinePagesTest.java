@@ -40,6 +40,7 @@ class PipelinePagesTest extends ActionPageTest {
             assertThat(bars).hasCount(2);
 
             action("Retry").click();
+            assertThat(openDialog()).containsText("Retry order-7?");
             confirmDialog();
             await().atMost(ConsoleNode.PATIENCE)
                     .until(() -> orders.figures().stages().getFirst().failed() == 4);
