@@ -9,7 +9,7 @@ import { Progress } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
 import { Time } from '../../kit/time.js';
-import { Badge } from '../pipelines/model.js';
+import { Badge, rowState } from '../pipelines/model.js';
 import { useKeySearch } from './key-search.js';
 
 /**
@@ -23,7 +23,7 @@ import { useKeySearch } from './key-search.js';
 const INSTANCE_COLUMNS = [
   { title: 'Pipeline', width: 200, cell: ({ pipeline }) => pipeline },
   { title: 'Instance id', width: 96, mono: true, cell: ({ id }) => id },
-  { title: 'State', width: 128, cell: ({ state }) => html`<${Badge} state=${state} />` },
+  { title: 'State', width: 140, cell: (row) => html`<${Badge} state=${rowState(row)} />` },
   { title: 'Stage', width: 128, optional: true, cell: ({ at }) => at },
   { title: 'Reason', cell: ({ reason }) => html`<${Text} value=${reason} />` },
   { title: 'Started', width: 168, optional: true, cell: ({ started }) => html`<${Time} value=${started} />` },

@@ -11,7 +11,7 @@ import { commandLine } from '../../kit/shell.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
 import { Time } from '../../kit/time.js';
-import { Badge, instanceHref, nameOf, openMs } from './model.js';
+import { Badge, instanceHref, nameOf, openMs, rowState } from './model.js';
 
 /** @import { InstanceRow, Pipeline, Spec } from './model.js' */
 
@@ -144,7 +144,8 @@ export function Instances({ pipeline, spec }) {
         ${hidden && html`<span class="label">Keys and reasons are hidden. ${hidden}</span>`}
         ${outdated && html`<span class="pipeline-held label truncate">Held while you are in the list</span>`}
       <//>
-      <${Table} label="Instances" columns=${COLUMNS} rows=${rows} error=${error} empty=${empty}
+      <${Table} label="Instances" columns=${COLUMNS} error=${error} empty=${empty}
+        rows=${rows?.map((row) => ({ ...row, state: rowState(row, pipeline) }))}
         rowKey=${(/** @type {InstanceRow} */ row) => row.id} href=${linkTo} />
       ${data?.length > limit && html`
         <div class="row">

@@ -43,6 +43,7 @@ const LOOKS = {
   IDLE: { tone: 'neutral', icon: 'circle-dashed', word: 'Idle' },
   INCOMPLETE: { tone: 'warning', icon: 'triangle-alert', word: 'Incomplete' },
   NO_WORKER: { tone: 'warning', icon: 'unplug', word: 'No worker' },
+  OPEN: { tone: 'accent', icon: 'circle-dot', word: 'Open' },
   PARKED: { tone: 'bad', icon: 'circle-parking', word: 'Parked' },
   PAUSED: { tone: 'warning', icon: 'circle-pause', word: 'Paused' },
   PENDING: { tone: 'neutral', icon: 'circle-dashed', word: 'Pending' },
@@ -133,4 +134,17 @@ export function stateOf(instance, pipeline) {
   if (pipeline?.paused) return 'PAUSED';
   const starved = pipeline?.stages.filter(lacksWorker).map(({ name }) => name);
   return stages.some((stage) => stage.state === 'READY' && starved?.includes(stage.name)) ? 'NO_WORKER' : 'READY';
+}
+
+/**
+ * A row does not tell running from waiting. It is only "open" unless the pipeline's figures decide that.
+ * @param {{state: string, at: string}} row
+ * @param {Pipeline} [pipeline]
+ */
+export function rowState({ state, at }, pipeline) {
+  if (state !== 'RUNNING') return state;
+  const stages = pipeline?.stages.filter(({ name }) => at.split(',').includes(name)) ?? [];
+  if (stages.length === 0 || stages.some(({ inFlight }) => inFlight > 0)) return 'OPEN';
+  if (pipeline?.paused) return 'PAUSED';
+  return stages.some(lacksWorker) ? 'NO_WORKER' : 'READY';
 }

@@ -123,6 +123,7 @@ class PipelinePagesTest extends ActionPageTest {
         node().http("POST", "/streams/unstaffed/in/records?key=same", "first");
         node().http("POST", "/streams/unstaffed/in/records?key=same", "second");
         open("/pipelines/unstaffed/line");
+        assertThat(rowsOf("Instances").last()).containsText("No worker");
         page.getByText("Behind its key").click();
         verdict().getByRole(AriaRole.LINK).click();
         assertThat(verdict()).containsText("The stage pack has no worker.");
