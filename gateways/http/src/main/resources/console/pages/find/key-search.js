@@ -80,7 +80,9 @@ async function messages({ namespace, name }, key, signal) {
 
 /** @param {Source} pipeline @param {string} key @param {AbortSignal} signal */
 async function instances({ namespace, name }, key, signal) {
-  const query = { key, limit: ROWS };
+  const query = { key, newest: true, limit: ROWS + 1 };
   const response = await request('GET', path`/pipelines/${namespace}/${name}/instances`, { query, signal });
-  return { rows: await response.json(), gap: notesOf(response).join(' ') };
+  const rows = await response.json();
+  const gaps = [...notesOf(response), rows.length > ROWS && 'Older instances have this key too.'];
+  return { rows: rows.slice(0, ROWS), gap: gaps.filter(Boolean).join(' ') };
 }
