@@ -72,7 +72,10 @@ function Navigation({ path }) {
         aria-label=${own.length > 0 ? `${section.title}, ${plural(own.length, 'finding')}` : section.title}>
         <${Icon} name=${section.icon} />
         <span class="grow sidebar-wide">${section.title}</span>
-        ${own.length > 0 && html`<span class="badge live ${toneOf(own[0])}">${own.length}</span>`}
+        ${own.length > 0 && html`
+          <span class="badge live ${toneOf(own[0])}" title=${visible(own[0].text)}>
+            ${own.length}<span class="sidebar-wide">${own.length === 1 ? 'finding' : 'findings'}</span>
+          </span>`}
       </a>`;
   });
   return html`<nav aria-label="Pages">${links}</nav>`;
