@@ -84,3 +84,11 @@ export function Findings({ object }) {
       <//>`;
   });
 }
+
+/**
+ * Tells whether a partition or the cluster controller has stopped.
+ * @param {Finding[]} [findings]
+ */
+export function hasOutage(findings = []) {
+  return findings.some(({ kind, severity }) => kind === 'lost-replicas' && severity === 'critical');
+}

@@ -1,10 +1,11 @@
 import { useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { watch } from '../kit/connection.js';
+import { lostSince, watch } from '../kit/connection.js';
 import { Button } from '../kit/controls.js';
 import { Empty, Failure, Skeleton } from '../kit/empty.js';
 import { html } from '../kit/html.js';
 import { Page } from '../kit/page.js';
 import { href } from '../kit/router.js';
+import { useStore } from '../kit/store.js';
 import { findPage } from './routes.js';
 
 /**
@@ -23,7 +24,7 @@ export function Outlet({ path }) {
 
   const content = () => {
     if (!page) return html`<${NotFound} />`;
-    if (crash || loaded.error) return html`<${Broken} error=${crash ?? loaded.error} />`;
+    if (crash || loaded.error) return html`<${Broken} crash=${crash} />`;
     if (!loaded.default) return html`<div class="page page-loading"><${Skeleton} /></div>`;
     return html`<${loaded.default} ...${page.props} />`;
   };
@@ -38,10 +39,20 @@ function NotFound() {
     <//>`;
 }
 
-/** @param {{error: unknown}} props */
-function Broken({ error }) {
+/**
+ * Browsers keep a failed import until a reload. A reload without the node would lose the console.
+ * @param {{crash: unknown}} props
+ */
+function Broken({ crash }) {
+  const lost = useStore(lostSince) !== null;
+  const reload = !lost && html`<${Button} onClick=${() => location.reload()}>Reload<//>`;
+  const text = lost
+    ? 'The node does not answer. Wait for it, or open the console of another node.'
+    : 'The page did not load. The node may have been away, or may have been upgraded.';
   return html`
-    <${Page} title="This page cannot be shown" subtitle="The node may have stopped, or may have been upgraded.">
-      <${Failure} error=${error} action=${html`<${Button} onClick=${() => location.reload()}>Reload<//>`} />
+    <${Page} title="This page cannot be shown">
+      ${crash
+        ? html`<${Failure} error=${crash} action=${reload} />`
+        : html`<${Empty} icon="unplug" text=${text} action=${reload} />`}
     <//>`;
 }

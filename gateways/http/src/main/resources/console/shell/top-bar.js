@@ -1,6 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { lostSince, slowRequests, stalePolls } from '../kit/connection.js';
 import { Button } from '../kit/controls.js';
+import { hasOutage, useFindings } from '../kit/findings.js';
 import { html } from '../kit/html.js';
 import { Icon } from '../kit/icon.js';
 import { MOD } from '../kit/keys.js';
@@ -39,12 +40,14 @@ export function TopBar({ path, onSearch, onHelp }) {
 function Freshness() {
   const [since, slow, stale] = [useStore(lostSince), useStore(slowRequests), useStore(stalePolls)];
   const now = useNow(HOUR_MS);
+  const { findings } = useFindings();
   if (since !== null) {
     return html`
       <${State} tone="bad" icon="unplug">
         <span>No answer from the node since <${Time} value=${since} date=${now - since > HOUR_MS} /></span>
       <//>`;
   }
+  if (hasOutage(findings)) return html`<a href=${href('/')}><${State} tone="bad">Outage in the cluster<//></a>`;
   if (stale > 0) return html`<${State} tone="warning">Some figures are out of date<//>`;
   if (slow > 0) return html`<${State} icon="hourglass">Waiting for the node<//>`;
   return html`<span class="row label" title="Updated every two seconds"><i class="dot good" />Live</span>`;

@@ -25,10 +25,19 @@ export function isUp(node) {
 }
 
 /** @param {Cluster} cluster */
-export function nodesSummary({ nodes }) {
+export function nodesSummary(cluster) {
+  const { nodes } = cluster;
   const down = nodes.filter((node) => !isUp(node)).map(({ id }) => id);
   if (down.length === 0) return nodes.length === 1 ? 'The only node is up' : `All ${nodes.length} nodes are up`;
-  return down.length === 1 ? `Node ${down[0]} is down` : `Nodes ${down.join(', ')} are down`;
+  const lost = down.length === 1 ? `Node ${down[0]} is down` : `Nodes ${down.join(', ')} are down`;
+  return `${lost}: ${effect(cluster)}`;
+}
+
+/** @param {Cluster} cluster */
+function effect({ controllerLeader, groups: { total, unavailable, leaderless } }) {
+  const stopped = Math.max(unavailable, leaderless);
+  if (stopped > 0) return stopped === total ? 'nothing can be written' : 'some reads and writes fail';
+  return controllerLeader ? 'all streams are still served' : 'objects and leaders cannot change';
 }
 
 /** @param {{node: Node}} props */

@@ -14,14 +14,16 @@ import { NodeDrawer } from './node.js';
 
 /** @import { Cluster, Groups, Node, Trouble } from './cluster.js' */
 
+const CONTENTS = new Map([['SPC', 'Messages of'], ['SCC', 'Groups and pipelines of'], ['TXC', 'Transactions of']]);
+
 /** @type {import('../../kit/table.js').Column<Node>[]} */
 const NODE_COLUMNS = [
   { title: 'Node', width: 96, cell: ({ id }) => html`<b>Node ${id}</b>`, sort: ({ id }) => id },
   { title: 'State', width: 128, cell: (node) => html`<${NodeState} node=${node} />`, sort: ({ state }) => state },
   { title: 'Address', mono: true, cell: ({ address }) => html`<${Text} value=${address} />` },
-  { title: 'Rack', width: 112, optional: true, cell: ({ rack }) => html`<${Text} value=${rack || UNKNOWN} />` },
-  { title: 'Controller', width: 112, optional: true, cell: ({ crc }) => sentence(crc) },
-  { title: 'Version', width: 160, optional: true, cell: ({ version }) => version || UNKNOWN },
+  { title: 'Rack', width: 88, optional: true, cell: ({ rack }) => html`<${Text} value=${rack || UNKNOWN} />` },
+  { title: 'Controller', width: 88, optional: true, cell: ({ crc }) => sentence(crc) },
+  { title: 'Version', width: 128, optional: true, cell: ({ version }) => version || UNKNOWN },
   { title: 'Replicas', numeric: true, width: 88, cell: (node) => count(node.replicas), sort: (node) => node.replicas },
   { title: 'Leaders', numeric: true, width: 88, cell: (node) => count(node.leaders), sort: (node) => node.leaders },
   { title: 'Uptime', numeric: true, width: 96, cell: (node) => isUp(node) ? duration(node.uptimeMs) : UNKNOWN },
@@ -29,7 +31,7 @@ const NODE_COLUMNS = [
 
 /** @type {import('../../kit/table.js').Column<Trouble>[]} */
 const TROUBLE_COLUMNS = [
-  { title: 'Control group', mono: true, cell: ({ group }) => group },
+  { title: 'Log', cell: ({ group }) => group.replace(/^\w+/, (kind) => CONTENTS.get(kind) ?? kind) },
   {
     title: 'State',
     width: 168,
@@ -60,7 +62,7 @@ export default function Nodes() {
       <${Table} label="Nodes" columns=${NODE_COLUMNS} rows=${cluster?.nodes} error=${error} selected=${selected}
         rowKey=${(/** @type {Node} */ { id }) => id} onOpen=${(/** @type {Node} */ { id }) => select(id)} />
       ${groups && groups.troubles.length > 0 && html`
-        <${Section} title="Control groups in trouble" actions=${html`<${CutNote} ...${groups} />`}>
+        <${Section} title="Logs in trouble" actions=${html`<${CutNote} ...${groups} />`}>
           <${Table} label="Troubles" columns=${TROUBLE_COLUMNS} rows=${groups.troubles}
             rowKey=${(/** @type {Trouble} */ { group }) => group} />
         <//>`}
@@ -84,7 +86,7 @@ function ClusterFigures({ nodes, groups }) {
     <${Figures}>
       <${Figure} label="Nodes up" value=${count(up)} unit="of ${count(nodes?.length)}"
         tone=${up === nodes?.length ? undefined : 'bad'} />
-      <${Figure} label="Control groups" value=${count(groups?.total)} />
+      <${Figure} label="Replicated logs" value=${count(groups?.total)} />
       <${Figure} label="Under-replicated" ...${trouble(groups?.underReplicated, 'warning')} />
       <${Figure} label="Without a leader" ...${trouble(groups?.leaderless)} />
       <${Figure} label="Unavailable" ...${trouble(groups?.unavailable)} />

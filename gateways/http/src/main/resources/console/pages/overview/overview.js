@@ -1,12 +1,13 @@
 import { lostSince } from '../../kit/connection.js';
 import { Button } from '../../kit/controls.js';
 import { Failure, Skeleton } from '../../kit/empty.js';
-import { remedyOf, toneOf, useFindings } from '../../kit/findings.js';
+import { hasOutage, remedyOf, toneOf, useFindings } from '../../kit/findings.js';
 import { count, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Icon } from '../../kit/icon.js';
 import { Page } from '../../kit/page.js';
 import { useParam } from '../../kit/router.js';
+import { useSession } from '../../kit/session.js';
 import { State, TONE_ICONS } from '../../kit/state.js';
 import { useStore } from '../../kit/store.js';
 import { Text } from '../../kit/text.js';
@@ -23,17 +24,18 @@ export default function Overview() {
   const { findings, notes, error } = useFindings();
   const cluster = useCluster().data;
   const firstMessages = useFirstMessages(cluster);
+  const { node } = useSession();
   const lost = useStore(lostSince) !== null;
   const { text, tone } = verdict(findings, lost || Boolean(error), notes.length > 0);
   const title = html`<span class="verdict row ${tone}"><${Icon} name=${TONE_ICONS[tone]} />${text}</span>`;
   const subtitle = lost
-    ? 'This page keeps trying. Any other node serves the same console.'
+    ? `Node ${node} does not answer. This page keeps trying; any other node serves the same console.`
     : [cluster && nodesSummary(cluster), ...notes].filter(Boolean).join(' · ');
   return html`
     <${Page} title=${title} subtitle=${html`<p class="verdict-note"><${Text} value=${subtitle} /></p>`}>
       <${Failure} error=${error?.status !== 0 && error} />
       ${findings ? html`<${FindingList} findings=${findings} />` : !error && html`<${Skeleton} rows=${2} />`}
-      ${firstMessages && html`<${Welcome} messages=${firstMessages} />`}
+      ${firstMessages && tone !== 'bad' && html`<${Welcome} messages=${firstMessages} />`}
       <${Traffic} />
     <//>`;
 }
@@ -47,6 +49,7 @@ export default function Overview() {
 function verdict(findings, failed, partial) {
   if (failed) return { text: 'The cluster cannot be checked', tone: 'bad' };
   if (!findings) return { text: 'Checking the cluster…', tone: 'neutral' };
+  if (hasOutage(findings)) return { text: 'The cluster has an outage', tone: 'bad' };
   if (findings.length === 0) {
     return { text: partial ? 'Everything that you may see is flowing' : 'Everything is flowing', tone: 'good' };
   }

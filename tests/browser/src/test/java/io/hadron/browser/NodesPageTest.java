@@ -32,8 +32,8 @@ class NodesPageTest extends BrowserTest {
                         .hasAttribute("aria-valuenow", Pattern.compile("^[1-9]\\d$"));
                 page.keyboard().press("Escape");
             }
-            assertThat(page.locator("main")).containsText("Node 2 is down");
-            assertThat(byRole(TABLE, "Troubles")).containsText("default/orders/0");
+            assertThat(page.locator("main")).containsText("Node 2 is down: ");
+            assertThat(byRole(TABLE, "Troubles")).containsText("Messages of default/orders/0");
             assertThat(Look.flaws(page, "node down")).isEmpty();
             page.close();
         }
