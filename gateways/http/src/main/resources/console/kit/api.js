@@ -1,3 +1,4 @@
+import { forPeople } from './advice.js';
 import { nodeAnswered, nodeLost, watch } from './connection.js';
 import { queryString } from './query.js';
 
@@ -27,7 +28,7 @@ export class ApiError extends Error {
     this.status = status;
     this.answer = answer;
     this.code = String(answer.error.code ?? '');
-    this.advice = String(answer.error.advice ?? '');
+    this.advice = forPeople(String(answer.error.advice ?? ''));
     this.outcome = String(answer.error.outcome ?? 'DEFINITE');
     /** @type {any[]} */
     this.problems = answer.error.problems ?? [];

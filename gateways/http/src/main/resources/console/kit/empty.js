@@ -9,9 +9,6 @@ import { Text } from './text.js';
 
 /** @import { Children } from './html.js' */
 
-// The node's advice names a route for programs. People have the console's buttons.
-const ROUTE_HINT = / \([A-Z]+ \/api\/v1\/[^)]*\)/g;
-
 /** @param {{icon?: string, text: Children, action?: Children, command?: string}} props */
 export function Empty({ icon = 'inbox', text, action, command }) {
   return html`
@@ -40,7 +37,7 @@ export function Failure({ error, action }) {
     <${Notice} tone=${forbidden ? 'warning' : 'bad'} icon=${forbidden ? 'lock' : undefined} action=${action}
       title=${html`<${Text} value=${sentence(message)} multiline max=${2000} />`}>
       ${outcome === 'UNKNOWN' && 'The outcome is unknown: it may have taken effect. '}
-      <${Text} value=${sentence(advice.replace(ROUTE_HINT, ''))} multiline max=${2000} />
+      <${Text} value=${sentence(advice)} multiline max=${2000} />
     <//>`;
 }
 

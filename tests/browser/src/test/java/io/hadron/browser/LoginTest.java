@@ -27,7 +27,7 @@ class LoginTest extends BrowserTest {
         page.getByLabel("User").fill("on-call");
         page.getByLabel("Password").fill("not the password");
         page.keyboard().press("Enter");
-        assertThat(page.getByRole(ALERT)).containsText("password");
+        assertThat(page.getByRole(ALERT)).containsText("the Access page");
         assertThat(Look.flaws(page, "login")).isEmpty();
 
         page.getByLabel("Password").fill(PASSWORD);
