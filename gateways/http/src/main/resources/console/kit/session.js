@@ -18,6 +18,9 @@ export const session = new Store(/** @type {Session | undefined} */ (undefined))
 /** The reason why a sign-in at an issuer has failed. The node tells it only once. */
 export const loginError = new Store(/** @type {{message: string, advice: string} | null} */ (null));
 
+/** True once a session has expired or was revoked while the console was open. */
+export const sessionEnded = new Store(false);
+
 /** Pages are shown only after the session has loaded. */
 export function useSession() {
   return /** @type {Session} */ (useStore(session));
@@ -27,6 +30,7 @@ export function useSession() {
 export async function loadSession(signal) {
   const { loginError: failure, ...answer } = await get('/session', {}, signal);
   if (failure) loginError.set(failure);
+  if (session.value?.caller) sessionEnded.set(!answer.caller);
   if (JSON.stringify(answer) !== JSON.stringify(session.value)) session.set(answer);
   return answer;
 }

@@ -5,7 +5,7 @@ import { Failure } from '../kit/empty.js';
 import { html } from '../kit/html.js';
 import { refresh } from '../kit/poll.js';
 import { address } from '../kit/router.js';
-import { loginError, session, useSession } from '../kit/session.js';
+import { loginError, session, sessionEnded, useSession } from '../kit/session.js';
 import { Notice } from '../kit/state.js';
 import { useStore } from '../kit/store.js';
 
@@ -21,6 +21,7 @@ const COOKIE_DROPPED = {
 export function Login({ onLeave }) {
   const { caller, issuers } = useSession();
   const issuerError = useStore(loginError);
+  const ended = useStore(sessionEnded);
   const [byToken, setByToken] = useState(false);
   const [{ busy, error }, setStatus] = useState(/** @type {{busy?: boolean, error?: unknown}} */ ({}));
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
@@ -42,6 +43,7 @@ export function Login({ onLeave }) {
       <img src="assets/logo.svg" alt="" />
       <header><h1>Sign in to Hadron</h1><p class="muted">${location.host}</p></header>
       <form ref=${form} class="card card-body stack" method="post" onSubmit=${submit}>
+        ${ended && html`<${Notice}>Your session has ended. Sign in to return to your page.<//>`}
         ${issuers.map((issuer) => html`<${IssuerLink} issuer=${issuer} />`)}
         ${issuers.length > 0 && html`<div class="login-or row label">or</div>`}
         <${byToken ? TokenField : PasswordFields} />

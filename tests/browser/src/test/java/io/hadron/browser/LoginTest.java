@@ -58,6 +58,6 @@ class LoginTest extends BrowserTest {
         allowStatus(401);
         var _ = access.revokeToken("till");
         page.clock().fastForward(2000);
-        assertThat(byRole(HEADING, "Sign in to Hadron")).isVisible();
+        assertThat(page.locator("main")).containsText("Your session has ended");
     }
 }
