@@ -38,7 +38,7 @@ export function go(path, query) {
  * @param {{push?: boolean}} [options] with `push`, the Back button undoes the change
  */
 export function setParams(changes, { push = false } = {}) {
-  history[push ? 'pushState' : 'replaceState'](null, '', hrefWith(changes));
+  history[push ? 'pushState' : 'replaceState'](history.state, '', hrefWith(changes));
   address.set(readAddress());
 }
 

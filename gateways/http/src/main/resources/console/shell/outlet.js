@@ -7,6 +7,7 @@ import { Page } from '../kit/page.js';
 import { href } from '../kit/router.js';
 import { useStore } from '../kit/store.js';
 import { findPage } from './routes.js';
+import { useKeptScroll } from './scroll.js';
 
 /**
  * Loads and shows the page of a path. A failing page leaves the navigation intact.
@@ -17,6 +18,7 @@ export function Outlet({ path }) {
   const main = useRef(/** @type {HTMLElement | null} */ (null));
   const [loaded, setLoaded] = useState(/** @type {{default?: unknown, error?: unknown}} */ ({}));
   const [crash] = useErrorBoundary((error) => reportError(error));
+  useKeptScroll(main, path);
   useLayoutEffect(() => {
     main.current?.focus();
     if (page) watch(page.load()).then(setLoaded, (error) => setLoaded({ error }));

@@ -154,6 +154,11 @@ class FrameTest extends BrowserTest {
         assertThat(byRole(TABLE, "Nodes")).hasAttribute("aria-rowcount", "10001");
         assertThat(focused).containsText("Node 9999");
         assertThat(focused.boundingBox().y).isEqualTo(before);
+        page.getByTitle("Topics").click();
+        assertThat(page.locator("h1")).hasText("Topics");
+        page.goBack();
+        assertThat(page.getByText("Node 9999")).isInViewport();
+
         byRole(BUTTON, "Replicas").click();
         assertThat(page).hasURL(Pattern.compile("sort=-Replicas"));
         page.locator("main").evaluate("main => main.scrollTo(0, 0)");
