@@ -71,7 +71,7 @@ function Navigation({ path }) {
       <a href=${href(section.path)} title=${section.title} aria-current=${section === sectionOf(path) && 'page'}
         aria-label=${own.length > 0 ? `${section.title}, ${plural(own.length, 'finding')}` : section.title}>
         <${Icon} name=${section.icon} />
-        <span class="grow sidebar-wide">${section.title}</span>
+        <span class="grow truncate sidebar-wide">${section.title}</span>
         ${own.length > 0 && html`
           <span class="badge live ${toneOf(own[0])}" title=${visible(own[0].text)}>
             ${own.length}<span class="sidebar-wide">${own.length === 1 ? 'finding' : 'findings'}</span>

@@ -21,8 +21,8 @@ import { useKeySearch } from './key-search.js';
 
 /** @type {Column<Instance>[]} */
 const INSTANCE_COLUMNS = [
-  { title: 'Pipeline', width: 200, cell: ({ pipeline }) => pipeline },
-  { title: 'Instance id', width: 96, mono: true, cell: ({ id }) => id },
+  { title: 'Pipeline', width: 176, cell: ({ pipeline }) => pipeline },
+  { title: 'Instance id', width: 96, optional: true, mono: true, cell: ({ id }) => id },
   { title: 'State', width: 140, cell: (row) => html`<${Badge} state=${rowState(row)} />` },
   { title: 'Stage', width: 128, optional: true, cell: ({ at }) => at },
   { title: 'Reason', cell: ({ reason }) => html`<${Text} value=${reason} />` },
@@ -31,7 +31,7 @@ const INSTANCE_COLUMNS = [
 
 /** @type {Column<Message>[]} */
 const MESSAGE_COLUMNS = [
-  { title: 'Stream', width: 200, cell: ({ stream }) => stream },
+  { title: 'Stream', width: 176, cell: ({ stream }) => stream },
   { title: 'Message id', width: 96, mono: true, cell: ({ partition, offset }) => `${partition}/${offset}` },
   { title: 'Value', mono: true, cell: ({ value }) => html`<${Text} value=${value} />` },
   { title: 'Time', width: 168, optional: true, cell: ({ timestamp }) => html`<${Time} value=${timestamp} />` },
@@ -61,7 +61,8 @@ export default function Find() {
       <form class="row wrap" onSubmit=${submit}>
         <${Search} value=${typed} onChange=${setTyped} placeholder="Key" />
         <${Button} type="submit" kind="primary">Find<//>
-        <span class="grow label numeric">
+        <span class="grow" />
+        <span class="label numeric">
           ${key && `Searched ${count(results.length)} of ${count(total)} objects`}
         </span>
         ${key && !ended && html`

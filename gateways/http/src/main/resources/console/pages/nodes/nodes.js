@@ -18,7 +18,7 @@ const CONTENTS = new Map([['SPC', 'Messages of'], ['SCC', 'Groups and pipelines 
 
 /** @type {import('../../kit/table.js').Column<Node>[]} */
 const NODE_COLUMNS = [
-  { title: 'Node', width: 96, cell: ({ id }) => html`<b>Node ${id}</b>`, sort: ({ id }) => id },
+  { title: 'Node', width: 88, cell: ({ id }) => html`<b>Node ${id}</b>`, sort: ({ id }) => id },
   { title: 'State', width: 128, cell: (node) => html`<${NodeState} node=${node} />`, sort: ({ state }) => state },
   { title: 'Address', mono: true, cell: ({ address }) => html`<${Text} value=${address} />` },
   { title: 'Rack', width: 88, optional: true, cell: ({ rack }) => html`<${Text} value=${rack || UNKNOWN} />` },
@@ -26,7 +26,13 @@ const NODE_COLUMNS = [
   { title: 'Version', width: 128, optional: true, cell: ({ version }) => version || UNKNOWN },
   { title: 'Replicas', numeric: true, width: 88, cell: (node) => count(node.replicas), sort: (node) => node.replicas },
   { title: 'Leaders', numeric: true, width: 88, cell: (node) => count(node.leaders), sort: (node) => node.leaders },
-  { title: 'Uptime', numeric: true, width: 96, cell: (node) => isUp(node) ? duration(node.uptimeMs) : UNKNOWN },
+  {
+    title: 'Uptime',
+    numeric: true,
+    width: 96,
+    optional: true,
+    cell: (node) => isUp(node) ? duration(node.uptimeMs) : UNKNOWN,
+  },
 ];
 
 /** @type {import('../../kit/table.js').Column<Trouble>[]} */

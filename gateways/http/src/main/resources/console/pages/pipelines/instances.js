@@ -10,7 +10,7 @@ import { objectHref, setParams, useParam } from '../../kit/router.js';
 import { commandLine } from '../../kit/shell.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
-import { Time } from '../../kit/time.js';
+import { Ago } from '../../kit/time.js';
 import { Badge, instanceHref, nameOf, openMs, rowState } from './model.js';
 
 /** @import { InstanceRow, Pipeline, Spec } from './model.js' */
@@ -43,7 +43,7 @@ const COLUMNS = [
     mono: true,
     cell: (row) => html`<span class=${row.state === 'DONE' ? 'muted' : ''}><${Text} value=${row.reason} /></span>`,
   },
-  { title: 'Started', width: 180, optional: true, cell: (row) => html`<${Time} value=${row.started} />` },
+  { title: 'Started', width: 96, optional: true, cell: (row) => html`<${Ago} value=${row.started} />` },
   { title: 'Duration', width: 96, numeric: true, optional: true, cell: (row) => duration(openMs(row)) },
 ];
 

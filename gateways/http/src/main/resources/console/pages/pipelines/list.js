@@ -38,10 +38,10 @@ const COLUMNS = [
     optional: true,
     cell: (row) => html`<a href=${objectHref('Stream', row.input)}>${row.input}</a>`,
   },
-  { title: 'Unread', numeric: true, cell: (row) => count(row.lag), sort: (row) => row.lag },
-  { title: 'Open', numeric: true, cell: (row) => count(row.open), sort: (row) => row.open },
-  { title: 'Parked', numeric: true, cell: (row) => count(row.parked), sort: (row) => row.parked },
-  { title: 'Done', numeric: true, cell: (row) => count(row.done), sort: (row) => row.done },
+  { title: 'Unread', numeric: true, optional: true, cell: (row) => count(row.lag), sort: (row) => row.lag },
+  { title: 'Open', numeric: true, width: 88, cell: (row) => count(row.open), sort: (row) => row.open },
+  { title: 'Parked', numeric: true, width: 88, cell: (row) => count(row.parked), sort: (row) => row.parked },
+  { title: 'Done', numeric: true, optional: true, cell: (row) => count(row.done), sort: (row) => row.done },
 ];
 
 export default function PipelinesPage() {

@@ -55,6 +55,12 @@ function parkedSpans({ timeline }, stage, end) {
     kind === 'PARKED' ? { from: times[index], to: times[index + 1] ?? end } : []);
 }
 
+/** @param {{instance: Instance, stage: StageRun}} props */
+function StageBadge({ instance: { state, ended, timeline }, stage }) {
+  if (state === 'DEAD_LETTERED' && timeline.at(-1)?.stage === stage.name) return html`<${Badge} state="FAILED" />`;
+  return html`<${Badge} state=${stage.state}>${ended && stage.state !== 'DONE' && 'Not done'}<//>`;
+}
+
 /** @param {{instance: Instance}} props */
 export function Timeline({ instance }) {
   useZone();
@@ -76,7 +82,7 @@ export function Timeline({ instance }) {
   const drawLane = ({ stage, bars }) => html`
     <div key=${stage.name} class="timeline-lane" role="group" aria-label=${stage.name}>
       <span class="truncate" title=${stage.name}>${stage.name}</span>
-      <span><${Badge} state=${stage.state}>${instance.ended && stage.state !== 'DONE' && 'Not done'}<//></span>
+      <span><${StageBadge} instance=${instance} stage=${stage} /></span>
       <div class="timeline-track">
         ${bars.length > 1 && html`
           <span class="timeline-wait" style=${place({ from: bars[0].to, to: bars[bars.length - 1].from })} />`}
