@@ -6,6 +6,7 @@ import static com.microsoft.playwright.options.AriaRole.HEADING;
 import static com.microsoft.playwright.options.AriaRole.LOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Route;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,20 @@ class OverviewTest extends BrowserTest {
             assertThat(Look.flaws(page, "arrived")).isEmpty();
             page.close();
         }
+    }
+
+    @Test
+    void anOutageShowsOnEveryPage() {
+        String findings =
+                """
+                [{"severity": "critical", "kind": "lost-replicas", "object": "Cluster", "text": "No leader."}]\
+                """;
+        page.route(
+                "**/api/v1/findings",
+                route -> route.fulfill(new Route.FulfillOptions().setBody(findings)));
+        open("/topics");
+        page.getByText("Outage in the cluster").click();
+        assertThat(page.locator("h1")).hasText("The cluster has an outage");
     }
 
     @Test
