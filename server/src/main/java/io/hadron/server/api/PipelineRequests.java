@@ -5,6 +5,7 @@ import io.hadron.control.pipeline.PipelineOperations;
 import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.control.pipeline.ReportedOutput;
 import io.hadron.control.pipeline.WorkerChannel;
+import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
@@ -35,6 +36,7 @@ import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportRequest;
 import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.server.api.access.Guard;
+import io.hadron.server.gateway.GatewayAccess;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -222,8 +224,16 @@ final class PipelineRequests {
     void order(Call<PipelineOrderRequest, PipelineOrderResponse> call) throws RequestFailure {
         PipelineOrderRequest request = call.request();
         Reply<PipelineOrderResponse> reply = call.reply();
-        String who = call.caller().name() + " at " + call.caller().host();
+        String who = operator(call.caller()) + " at " + call.caller().host();
         ask(request.getAt(), reply, operations -> operations.order(request, who, reply));
+    }
+
+    /** All users of the HTTP API share one client name, so their identity stands in for it. */
+    private static String operator(Caller caller) {
+        boolean signedIn = !caller.identity().name().isEmpty();
+        return signedIn && caller.name().equals(GatewayAccess.CLIENT_NAME)
+                ? caller.identity().id()
+                : caller.name();
     }
 
     private void ask(PipelineAt at, Reply<?> reply, Consumer<PipelineOperations> question)

@@ -47,6 +47,9 @@ class ActionDialogTest extends ActionPageTest {
             assertEquals(4, orders.figures().instances().parked());
             copyFrom("Cancel all", "Copy as command").runCommand(shell);
             assertEquals(4, orders.figures().instances().cancelled());
+
+            open(node, "/pipelines/copied/fulfil/0/2");
+            assertThat(byRole(AriaRole.LIST, "History")).containsText("retried · token:");
         }
 
         open(node, "/documents?ns=copied");
