@@ -4,7 +4,7 @@ import { Empty, Failure } from '../../kit/empty.js';
 import { count } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Page, Section } from '../../kit/page.js';
-import { objectHref, useNamespace, useParam } from '../../kit/router.js';
+import { hrefWith, objectHref, useNamespace, useParam } from '../../kit/router.js';
 import { Progress } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
@@ -80,8 +80,7 @@ function Results({ wanted, results, total }) {
     results.flatMap(({ source, rows }) => source.kind === kind ? rows : []);
   const gaps = results.filter(({ gap }) => gap);
   if (results.length === total && results.every(({ rows, gap }) => rows.length === 0 && !gap)) {
-    return html`
-      <${Empty} icon="search" text="Nothing has this key. A stream's own search also finds parts of values." />`;
+    return html`<${NoMatch} />`;
   }
   return html`
     <${Matches} title="Instances" columns=${INSTANCE_COLUMNS} rows=${rowsOf('Pipeline')}
@@ -93,6 +92,16 @@ function Results({ wanted, results, total }) {
     <${Matches} title="Not searched to the end" columns=${GAP_COLUMNS} rows=${gaps}
       href=${(/** @type {Result} */ { source: { kind, namespace, name } }) =>
         objectHref(kind, `${namespace}/${name}`, { key: wanted })} />`;
+}
+
+function NoMatch() {
+  const namespace = useNamespace();
+  return namespace
+    ? html`
+      <${Empty} icon="search" text=${html`Nothing in the namespace <${Text} value=${namespace} /> has this key.`}
+        action=${html`<${Button} href=${hrefWith({ ns: null })}>Search all namespaces<//>`} />`
+    : html`
+      <${Empty} icon="search" text="Nothing has this key. A stream's own search also finds parts of values." />`;
 }
 
 /** @param {{title: string, rows: unknown[], href: (row: unknown) => string}} props */
