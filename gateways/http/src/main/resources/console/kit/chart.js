@@ -14,6 +14,7 @@ import { formatTime, useZone } from './time.js';
 const DAY_MS = 86_400_000;
 const AXIS_PX = 64;
 const HALF_LABEL_PX = 28;
+const TICK_SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600, 43_200, 86_400];
 const FONT = '11px Inter, sans-serif';
 
 /**
@@ -81,6 +82,7 @@ export function newest(values) {
 function options(figure, format, utc) {
   const { color, borderTopColor } = getComputedStyle(figure);
   const strokes = [...figure.querySelectorAll('i')].map((key) => getComputedStyle(key).color);
+  const incrs = TICK_SECONDS.map((seconds) => 1000 * seconds);
   const axis = { stroke: color, font: FONT, ticks: { show: false } };
   return {
     ms: 1,
@@ -90,7 +92,7 @@ function options(figure, format, utc) {
     cursor: { y: false, sync: { key: 'page' }, drag: { x: false, y: false }, points: { size: 6 } },
     scales: { y: { range: (_chart, _min, max) => [0, roundUp(max, format === bytes ? 1024 : 1000)] } },
     axes: [
-      { ...axis, size: 24, space: 80, grid: { show: false }, values: timeLabels },
+      { ...axis, size: 24, space: 64, incrs, grid: { show: false }, values: timeLabels },
       {
         ...axis,
         size: AXIS_PX,
