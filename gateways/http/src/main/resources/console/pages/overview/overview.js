@@ -6,7 +6,7 @@ import { count, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Icon } from '../../kit/icon.js';
 import { Page } from '../../kit/page.js';
-import { useParam } from '../../kit/router.js';
+import { useNamespace, useParam } from '../../kit/router.js';
 import { useSession } from '../../kit/session.js';
 import { State, TONE_ICONS } from '../../kit/state.js';
 import { useStore } from '../../kit/store.js';
@@ -25,12 +25,14 @@ export default function Overview() {
   const cluster = useCluster().data;
   const firstMessages = useFirstMessages(cluster);
   const { node } = useSession();
+  const namespace = useNamespace();
+  const scope = namespace && `Only the namespace ${namespace} is checked`;
   const lost = useStore(lostSince) !== null;
   const { text, tone } = verdict(findings, lost || Boolean(error), notes.length > 0);
   const title = html`<span class="verdict row ${tone}"><${Icon} name=${TONE_ICONS[tone]} />${text}</span>`;
   const subtitle = lost
     ? `Node ${node} does not answer. This page keeps trying; any other node serves the same console.`
-    : [cluster && nodesSummary(cluster), ...notes].filter(Boolean).join(' · ');
+    : [cluster && nodesSummary(cluster), scope, ...notes].filter(Boolean).join(' · ');
   return html`
     <${Page} title=${title} subtitle=${html`<p class="verdict-note"><${Text} value=${subtitle} /></p>`}>
       <${Failure} error=${error?.status !== 0 && error} />
