@@ -2,7 +2,7 @@ import { apiUrl } from './api.js';
 import { Button } from './controls.js';
 import { copy } from './copy.js';
 import { html } from './html.js';
-import { useSession } from './session.js';
+import { urlOption, useSession } from './session.js';
 import { commandLine, curlLine } from './shell.js';
 import { toast } from './toast.js';
 
@@ -32,7 +32,7 @@ export function CopyAs({ request, command, stdin, disabled }) {
 
   function copyCommand() {
     try {
-      void copy(commandLine(command, stdin));
+      void copy(commandLine([urlOption(), ...command], stdin));
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
       toast(error.message, { tone: 'bad' });
@@ -47,7 +47,7 @@ export function CopyAs({ request, command, stdin, disabled }) {
   return html`
     <span class="action-copies">
       <${Button} small kind="ghost" icon="terminal" disabled=${disabled} onClick=${copyCommand}
-        title="The command goes to the cluster of your shell's context">Copy as command<//>
+        title=${token ? 'The command needs HADRON_TOKEN, or a context with its address' : undefined}>Copy as command<//>
       <${Button} small kind="ghost" icon="copy" disabled=${disabled} onClick=${copyCurl}
         title=${token ? 'The line reads a token from HADRON_TOKEN' : undefined}>Copy as curl<//>
     </span>

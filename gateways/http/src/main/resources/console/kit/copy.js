@@ -1,7 +1,11 @@
 import { Button } from './controls.js';
 import { html } from './html.js';
+import { urlOption } from './session.js';
+import { quote } from './shell.js';
 import { Text } from './text.js';
 import { toast } from './toast.js';
+
+const DEFAULT_URL = /hadron:\/\/(localhost|127\.0\.0\.1):7400$/;
 
 /** @param {string} text */
 export async function copy(text) {
@@ -36,8 +40,19 @@ export function CopyButton({ text, label = 'Copy' }) {
   return html`<${Button} icon="copy" kind="ghost" small label=${label} onClick=${() => copy(text)} />`;
 }
 
+/**
+ * Names the cluster in an example, unless it is at the default address.
+ * @param {string} line
+ */
+function withUrl(line) {
+  const option = urlOption();
+  if (!option || DEFAULT_URL.test(option) || !/^hadron (?!demo )/.test(line)) return line;
+  return line.includes(' -- ') ? line.replace(' ', () => ` ${quote(option)} `) : `${line} ${quote(option)}`;
+}
+
 /** @param {{text: string}} props a line for a shell */
-export function Command({ text }) {
+export function Command(props) {
+  const text = withUrl(props.text);
   return html`
     <div class="command">
       <code><${Text} value=${text} multiline max=${4000} /></code>

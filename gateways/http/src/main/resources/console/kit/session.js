@@ -10,6 +10,7 @@ import { Store, useStore } from './store.js';
  * @property {import('./rights.js').Rights} rights
  * @property {string | null} expires
  * @property {number} node
+ * @property {string} [url] the address of the node for commands and clients
  * @property {string} version
  */
 
@@ -33,4 +34,11 @@ export async function loadSession(signal) {
   if (session.value?.caller) sessionEnded.set(!answer.caller);
   if (JSON.stringify(answer) !== JSON.stringify(session.value)) session.set(answer);
   return answer;
+}
+
+/** Returns the option that sends a command to this cluster, whatever the context of the shell is. */
+export function urlOption() {
+  // A node that listens on all addresses is at the host of its console.
+  const url = session.value?.url?.replace(/\/\/(0\.0\.0\.0|\[::\]):/, `//${location.hostname}:`);
+  return url && `--url=${url}`;
 }

@@ -25,7 +25,7 @@ class ActionDialogTest extends ActionPageTest {
         Map<String, String> shell =
                 Map.of(
                         "HADRON_URL",
-                        node.url(),
+                        node().url(), // another cluster
                         "HADRON_TOKEN",
                         node.adminToken(),
                         "HOME",

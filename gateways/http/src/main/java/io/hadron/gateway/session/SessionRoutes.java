@@ -18,6 +18,8 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.access.AccessJson;
 import io.hadron.operations.access.AccessOperations;
+import io.hadron.server.config.HostPort;
+import io.hadron.server.config.ListenConfig;
 import io.hadron.server.gateway.GatewayAccess;
 import io.hadron.server.gateway.GatewayHost;
 import io.hadron.server.gateway.HttpExchange;
@@ -111,7 +113,16 @@ public final class SessionRoutes {
         return withIssuers(
                 json.put("cluster", host.clusterId())
                         .put("node", host.node())
+                        .put("url", brokerUrl())
                         .put("version", host.version()));
+    }
+
+    private String brokerUrl() {
+        ListenConfig listen = host.config().listen();
+        return (listen.tls().isSet() ? "hadron+tls://" : "hadron://")
+                + HostPort.inAddress(listen.hostForClients())
+                + ":"
+                + listen.portForClients(host.port());
     }
 
     private ObjectNode withIssuers(ObjectNode json) {
