@@ -76,7 +76,7 @@ export function Dialog({ title, footer, wide, onClose, onSubmit, children }) {
   };
   return html`
     <${Modal} class=${classes('dialog', wide && 'dialog-wide')} aria-labelledby=${titleId} onClose=${onClose}>
-      <form onSubmit=${submit} onKeyDown=${submitOnModEnter}>
+      <form onSubmit=${submit} onKeyDown=${onEnter} onClickCapture=${dropSecondClick}>
         <header class="overlay-header">
           <h2 id=${titleId} class="grow">${title}</h2>
           <${Button} icon="x" kind="ghost" label="Close" onClick=${() => onClose()} />
@@ -87,9 +87,24 @@ export function Dialog({ title, footer, wide, onClose, onSubmit, children }) {
     <//>`;
 }
 
-/** @param {KeyboardEvent & {currentTarget: HTMLElement}} event */
-function submitOnModEnter(event) {
-  if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+/**
+ * The second half of a double click can hit a button that the first half has brought up.
+ * @param {MouseEvent & {target: Element}} click
+ */
+function dropSecondClick(click) {
+  if (click.detail < 2 || !click.target.closest('.dialog-footer, .overlay-header')) return;
+  click.preventDefault();
+  click.stopPropagation();
+}
+
+/**
+ * Mod+Enter submits. A held Enter does not: it would confirm the dialog that it has opened.
+ * @param {KeyboardEvent & {currentTarget: HTMLElement}} event
+ */
+function onEnter(event) {
+  if (event.key !== 'Enter') return;
+  if (event.repeat && !(event.target instanceof HTMLTextAreaElement)) event.preventDefault();
+  if (event.repeat || !(event.ctrlKey || event.metaKey)) return;
   event.preventDefault();
   const button = event.currentTarget.querySelector('[type=submit]');
   if (button instanceof HTMLElement) button.click();

@@ -37,11 +37,14 @@ const when = (time) => (time ? html`<${Ago} value=${time} />` : html`<span class
 const expiry = ({ expires }) =>
   expires && Date.parse(expires) < Date.now() ? html`<${State} tone="warning">Expired<//>` : when(expires);
 
-/** @param {{secret: string}} token */
+/**
+ * The secret takes the focus, so that a second Enter does not close its dialog.
+ * @param {{secret: string}} token
+ */
 const secretOnce = ({ secret }) => html`
   <${Notice} tone="warning" title="Copy the secret now">The cluster keeps only its hash, and cannot show it again.<//>
   <div class="token-secret row">
-    <output class="mono grow" aria-label="Secret">${secret}</output>
+    <output class="mono grow" aria-label="Secret" tabindex="-1" autofocus>${secret}</output>
     <${CopyButton} text=${secret} label="Copy the secret" />
   </div>`;
 

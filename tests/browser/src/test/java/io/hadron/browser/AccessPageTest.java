@@ -26,6 +26,8 @@ class AccessPageTest extends ActionPageTest {
         confirmation().click();
         String secret = byRole(AriaRole.STATUS, "Secret").textContent();
         assertEquals(List.of("operator"), rolesOf(secret));
+        page.keyboard().press("Enter");
+        assertThat(byRole(AriaRole.STATUS, "Secret")).isFocused();
         confirmDialog();
         assertThat(rowsOf("Tokens")).containsText("operator");
         assertFalse(page.content().contains(secret));
@@ -46,8 +48,7 @@ class AccessPageTest extends ActionPageTest {
     }
 
     private List<String> rolesOf(String secret) {
-        try (HadronClient client =
-                HadronClient.builder(securedNode().url()).token(secret).connect()) {
+        try (HadronClient client = securedNode().builder().token(secret).connect()) {
             return client.admin().access().whoAmI().roles();
         }
     }
