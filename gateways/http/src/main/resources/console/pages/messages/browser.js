@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { GuardedButton } from '../../kit/action.js';
 import { Button } from '../../kit/controls.js';
 import { Empty, Failure } from '../../kit/empty.js';
@@ -34,7 +34,7 @@ export function MessageBrowser({ stream, partitions }) {
     () => new MessageFeed(stream, tooWide ? { ...filter, cursor: 'none' } : filter),
     [stream, filter, tooWide],
   );
-  useEffect(() => {
+  useLayoutEffect(() => {
     void feed.readNewest();
     return () => feed.close();
   }, [feed]);

@@ -119,7 +119,7 @@ export class MessageFeed {
     this.#drawTimer = 0;
     if (!this.#arrived.length) return;
     const { rows = [], trimmed, scanned } = this.state.value;
-    const all = distinct([...this.#arrived.splice(0).reverse(), ...rows]);
+    const all = distinct([...newestFirst(this.#arrived.splice(0)), ...rows]);
     const most = Math.max(MOST_FOLLOWED_ROWS, rows.length);
     this.#update({
       rows: all.slice(0, most),
@@ -182,6 +182,22 @@ export class MessageFeed {
   #update(changes) {
     this.state.set({ ...this.state.value, ...changes });
   }
+}
+
+/**
+ * After a pause, messages arrive partition by partition. This merges them by time. Publishers can set any
+ * time, so each partition keeps its own order.
+ * @param {Message[]} arrived
+ */
+function newestFirst(arrived) {
+  /** @type {Map<number, number>} */
+  const latest = new Map();
+  const ranked = arrived.map((message) => {
+    const time = Math.max(latest.get(message.partition) ?? 0, message.timestamp || 0);
+    latest.set(message.partition, time);
+    return { message, time };
+  });
+  return ranked.sort((a, b) => a.time - b.time).map(({ message }) => message).reverse();
 }
 
 /**

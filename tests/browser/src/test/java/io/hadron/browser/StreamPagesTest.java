@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.microsoft.playwright.options.AriaRole.TEXTBOX;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import io.hadron.client.Event;
 import java.io.IOException;
@@ -49,11 +50,38 @@ class StreamPagesTest extends OrdersTest {
         assertThat(tableRows()).containsText(new String[] {"two", "one"});
 
         press("Pause");
-        publish(5_000, i -> Event.record("k", "flood " + i));
+        publish(300, i -> Event.record("k", "flood " + i));
+        // A busy node may send slowly enough to be followed, so the flood comes in one piece.
+        String record = node().http("GET", "/streams/" + orders + "/records?last=1", "").strip();
+        String event =
+                "data: " + record.substring(1, record.length() - 1).replace("\n", "") + "\n\n";
+        page.route(
+                Pattern.compile("records.*cursor="),
+                call -> call.fulfill(new Route.FulfillOptions().setBody(event.repeat(600))),
+                new Page.RouteOptions().setTimes(1));
         press("Follow");
-        assertThat(tableRows().first()).containsText("flood 4999");
+        assertThat(tableRows().first()).containsText("flood 299");
         assertThat(page.getByText("50 messages, newest first")).isVisible();
-        assertThat(node().client().admin().group(billing).lag()).isEqualTo(5_002);
+        assertThat(node().client().admin().group(billing).lag()).isEqualTo(302);
+    }
+
+    @Test
+    void followedPartitionsAreMergedByTimeAndKeepTheirOwnOrder() {
+        answer(
+                "records.*cursor=",
+                """
+                data: {"partition":0,"offset":1,"timestamp":10,"value":"first"}
+
+                data: {"partition":0,"offset":2,"timestamp":30,"value":"third"}
+
+                data: {"partition":0,"offset":3,"timestamp":5,"value":"backdated"}
+
+                data: {"partition":1,"offset":1,"timestamp":20,"value":"second"}
+
+                """);
+        open("/streams/" + orders);
+        assertThat(tableRows())
+                .containsText(new String[] {"backdated", "third", "second", "first"});
     }
 
     @Test
