@@ -13,12 +13,15 @@ const LONGEST_EDITABLE = 128 * 1024;
 /** @param {{draft: Draft, onChange: (draft: Draft) => void}} props */
 export function DraftFields({ draft, onChange }) {
   const { key, value, headers } = draft;
-  const setValue = (/** @type {Content} */ next) => onChange({ ...draft, value: next });
+  // A text area reports every line end as a line feed.
+  const crlf = value.value?.includes('\r\n') && !/\r(?!\n)|(?<!\r)\n/.test(value.value);
+  const setValue = (/** @type {Content} */ next) =>
+    onChange({ ...draft, value: crlf && next.value ? { value: next.value.replaceAll('\n', '\r\n') } : next });
   const setKey = (/** @type {Content} */ next) => onChange({ ...draft, key: next.value ? next : { value: null } });
   const setHeaders = (/** @type {Header[]} */ next) => onChange({ ...draft, headers: next });
   return html`
     <${Field} label="Value"
-      hint=${value.value?.includes('\r') && 'An edit turns its carriage returns into line feeds.'}>
+      hint=${!crlf && value.value?.includes('\r') && 'An edit turns its carriage returns into line feeds.'}>
       <${ContentInput} tag="textarea" rows="8" content=${value} onChange=${setValue}
         placeholder=${value.value === null ? 'No value' : 'Text or JSON'} />
     <//>
@@ -51,9 +54,10 @@ function HeaderRow({ header, onChange, onRemove }) {
 /** @param {{tag?: string, content: Content, onChange: (content: Content) => void}} props */
 function ContentInput({ tag = 'input', content: { value, encoding }, onChange, ...rest }) {
   const large = (value?.length ?? 0) > LONGEST_EDITABLE;
+  const shown = large ? '' : value?.replaceAll('\r\n', '\n') ?? '';
   return html`
     <span class="draft-content">
-      <${tag} class="mono" autocomplete="off" spellcheck=${false} value=${large ? '' : value ?? ''} ...${rest}
+      <${tag} class="mono" autocomplete="off" spellcheck=${false} value=${shown} ...${rest}
         ...${large && { placeholder: 'Too large to edit here. It is sent unchanged, unless you type a new one.' }}
         onInput=${onValue((text) => onChange({ value: text, encoding: large ? undefined : encoding }))} />
       ${encoding && !large && html`<span class="value-tag">Base64</span>`}

@@ -11,6 +11,7 @@ import io.hadron.client.Consumer;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.Transaction;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +45,10 @@ class MessageDrawerTest extends OrdersTest {
 
         press("Publish again");
         page.locator("dialog").getByLabel("Key").fill("edited");
+        page.locator("textarea").press("Control+End");
+        page.keyboard().press("Enter");
         Message copy = publishedCopy();
-        assertThat(copy.valueText()).isEqualTo(json);
+        assertThat(copy.valueText()).isEqualTo(json + "\r\n");
         assertThat(copy.key()).asString(UTF_8).isEqualTo("edited");
     }
 
@@ -63,7 +66,9 @@ class MessageDrawerTest extends OrdersTest {
                                 .header("c", " x=y,%41 ")
                                 .header("c", "2"));
         for (Event event : events) {
-            open("/streams/" + orders + "?message=" + publish(event));
+            String place = publish(event);
+            open("/streams/" + orders + "?message=" + place);
+            assertThat(sideDrawer()).containsText("Message " + place);
             press("Publish again");
             Message copy = publishedCopy();
             assertThat(copy.key()).isEqualTo(event.key());
@@ -90,7 +95,11 @@ class MessageDrawerTest extends OrdersTest {
     @Test
     void aValueOfEightMebibytesIsShownInPartsAndPublishedWhole() {
         String json = "[" + "\"0123456789abc\",".repeat(524_000) + "\"the end\"]";
-        open("/streams/" + orders + "?message=" + publish(Event.record("large", json)));
+        publish(Event.record("large", json));
+        // One read at a time: large ones compete for the node's budget. The drawer asks again.
+        allowStatus(429);
+        open("/streams/" + orders + "?follow=false");
+        tableRows().click();
 
         press("JSON");
         press("Last part");
@@ -107,7 +116,8 @@ class MessageDrawerTest extends OrdersTest {
         define("Pipeline", "fulfil", "input: orders, stages: [{name: ship}]");
         List<String> places = publish(2, i -> Event.record("c7", "order " + i));
         try (Consumer member = joinBilling("till");
-                Transaction transaction = take(member).begin()) {
+                Transaction transaction = node().client().begin(Duration.ofMinutes(10))) {
+            transaction.ack(take(member));
             long undecided = transaction.publish(orders, Event.record("c8", "open")).offset();
             open("/streams/" + orders + "?why=true&message=0/" + undecided);
             assertThat(byRole(LINK, "Open the transaction " + transaction.id())).hasCount(2);
