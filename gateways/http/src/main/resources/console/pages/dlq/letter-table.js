@@ -25,17 +25,25 @@ import { ReasonText } from './reasons.js';
 // The names of a selection travel in the address of its request.
 const MOST_SELECTED = 500;
 
-/** @returns {[string[], (letters: string[]) => void]} */
-export function useSelection() {
+/**
+ * Returns the selected letters. A letter that is sent or no longer listed has no check box, so it is left out.
+ * @param {Row[]} [rows]
+ * @returns {[string[], (letters: string[]) => void]}
+ */
+export function useSelection(rows = []) {
   const [text, set] = useParam('selected');
-  return [text.split(',').filter(Boolean), (letters) => set(letters.slice(0, MOST_SELECTED).join(','))];
+  const named = new Set(text.split(','));
+  return [
+    rows.filter(({ letter, state }) => state !== 'sent' && named.has(letter)).map(placeOf),
+    (letters) => set(letters.slice(0, MOST_SELECTED).join(',')),
+  ];
 }
 
 /** @param {Row} letter */
 function LetterState({ state, keptBecause }) {
   if (state === 'sent') return html`<${State} tone="good">Sent<//>`;
   if (keptBecause) return html`<${State} tone="warning" title=${visible(keptBecause)}>Kept<//>`;
-  return state === 'waiting' ? html`<${State} icon="hourglass">Waiting<//>` : html`<${State}>Unknown<//>`;
+  return state === 'waiting' ? html`<${State} icon="inbox">Not sent<//>` : html`<${State}>Unknown<//>`;
 }
 
 /**
@@ -43,7 +51,7 @@ function LetterState({ state, keptBecause }) {
  * @param {{rows?: Row[], action: (letter: string) => Children}} props
  */
 export function LetterTable({ rows, action, ...rest }) {
-  const [selection, select] = useSelection();
+  const [selection, select] = useSelection(rows);
   const unsent = (rows ?? []).filter(({ state }) => state !== 'sent').map(placeOf).slice(0, MOST_SELECTED);
   /** @param {string} label @param {string[]} letters */
   const box = (label, letters) => {
@@ -61,11 +69,11 @@ export function LetterTable({ rows, action, ...rest }) {
       cell: ({ letter, state }) => state !== 'sent' && box(`Select ${letter}`, [letter]),
     },
     { title: 'Letter', width: 84, mono: true, cell: placeOf },
-    { title: 'State', width: 112, cell: LetterState },
+    { title: 'State', width: 120, cell: LetterState },
     KEY_COLUMN,
     { title: 'Reason', cell: ({ reason }) => html`<${ReasonText} reason=${reason} />` },
-    { ...VALUE_COLUMN, optional: true },
-    { title: 'Time', numeric: true, optional: true, cell: (row) => html`<${Ago} value=${row.timestamp} />` },
+    { ...VALUE_COLUMN, width: 160, optional: true },
+    { title: 'Time', width: 96, optional: true, cell: (row) => html`<${Ago} value=${row.timestamp} />` },
     {
       title: html`<span class="sr-only">Action</span>`,
       numeric: true,

@@ -27,7 +27,7 @@ import { RedriveDialog, redriveNeeds } from './redrive.js';
 const PAGE = 100;
 const STATES = [
   { value: '', label: 'All' },
-  { value: 'waiting', label: 'Waiting' },
+  { value: 'waiting', label: 'Not sent' },
   { value: 'sent', label: 'Sent' },
 ];
 
@@ -59,7 +59,6 @@ function Letters({ owner, title }) {
   const reason = useChosenReason();
   const [state, setState] = useParam('state');
   const [open] = useParam('letter');
-  const [selection, select] = useSelection();
   const [wanted, setWanted] = useState(PAGE);
   const [choice, setChoice] = useState(/** @type {Choice | null} */ (null));
   const [changes, setChanges] = useState(0);
@@ -69,6 +68,7 @@ function Letters({ owner, title }) {
   const source = useSource(owner);
 
   const rows = letters.data?.rows.map((row) => ({ ...row, keptBecause: kept.get(row.letter) }));
+  const [selection, select] = useSelection(rows);
   const waiting = reasons.data
     ?.filter((one) => !reason.length || one.reason === reason[0])
     .reduce((sum, one) => sum + one.waiting, 0);
@@ -86,7 +86,8 @@ function Letters({ owner, title }) {
 
   const subtitle = html`
     ${ownerKind(owner)} <a href=${objectHref(ownerKind(owner), fullName(owner))}>${owner.name}</a>
-    ${' · stored in '}<a href=${objectHref('Stream', owner.stream)}>${owner.stream.split('/')[1]}</a>`;
+    ${' · stored in '}<a href=${objectHref('Stream', owner.stream)}>${owner.stream.split('/')[1]}</a>
+    ${' · a redrive publishes them again'}`;
   const allLabel = `Redrive all${waiting ? ` ${count(waiting)}` : ''}${reason.length ? ' with this reason' : ''}`;
   const actions = html`
     <${Purge} owner=${owner} onDone=${changed} />
@@ -117,7 +118,8 @@ function Letters({ owner, title }) {
         <${LetterDrawer} stream=${owner.stream} place=${open} row=${rows?.find(({ letter }) => letter === open)}
           action=${redrive('Redrive', { letter: [open] })} />`}
       ${choice && html`
-        <${RedriveDialog} ...${{ owner, source, choice, waiting, onPart }} onClose=${() => setChoice(null)} />`}
+        <${RedriveDialog} ...${{ owner, source, choice, rows, waiting, onPart }}
+          onClose=${() => setChoice(null)} />`}
     <//>`;
 }
 

@@ -41,7 +41,7 @@ export function Reasons({ reasons }) {
             onClick=${() => chooseReason(reason === chosen ? null : reason)}>
             <span class="truncate"><${ReasonText} reason=${reason} /></span>
             <span class="dlq-share"><span style=${{ width: `${(100 * letters) / all}%` }} /></span>
-            <span class=${classes('numeric', !waiting && 'muted')}>${count(waiting)} waiting</span>
+            <span class=${classes('numeric', !waiting && 'muted')}>${count(waiting)} not sent</span>
             <span class="numeric muted">${count(letters - waiting)} sent</span>
             <span class="numeric muted">last <${Ago} value=${lastMs} /></span>
           </button>`)}

@@ -9,11 +9,13 @@ import { need } from '../../kit/rights.js';
 import { objectHref } from '../../kit/router.js';
 import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
+import { InlineValue } from '../../kit/value-view.js';
 import { lettersRoute, ownerWord } from './owner.js';
 import { ReasonText } from './reasons.js';
 
 /**
  * @import { Owner } from './owner.js'
+ * @import { Letter } from './reading.js'
  * @typedef {{letter?: string[], reason?: string[]}} Choice without letters and a reason, all are sent
  * @typedef {{redriven: number, kept: number, sentLetters: string[],
  *   keptLetters: {letter: string, reason: string}[]}} Result
@@ -36,9 +38,9 @@ export function redriveNeeds(owner, target) {
 
 /**
  * @param {{owner: Owner, source: string, choice: Choice, waiting?: number, onPart: (part: Result) => void,
- *   onClose: () => void}} props
+ *   rows?: Letter[], onClose: () => void}} props
  */
-export function RedriveDialog({ owner, source, choice, waiting, onPart, onClose }) {
+export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPart, onClose }) {
   const { letter = [], reason = [] } = choice;
   const [other, setOther] = useState('');
   const to = other && (other.includes('/') ? other : `${owner.namespace}/${other}`);
@@ -63,7 +65,8 @@ export function RedriveDialog({ owner, source, choice, waiting, onPart, onClose 
     }
   }
 
-  const chosen = letter.length ? plural(letter.length, 'letter') : 'all waiting letters';
+  const chosen = letter.length ? plural(letter.length, 'letter') : 'all unsent letters';
+  const keyed = rows.filter((row) => row.key && letter.includes(row.letter));
   return html`
     <${ActionDialog} label="Redrive" title="Redrive ${chosen}${reason.length ? ' with this reason' : ''}?"
       needs=${redriveNeeds(owner, to || source)} request=${{ method: 'POST', path: route, query }} run=${run}
@@ -72,13 +75,24 @@ export function RedriveDialog({ owner, source, choice, waiting, onPart, onClose 
       done=${summary} onClose=${onClose}
       result=${(/** @type {Result} */ total) => html`<${Outcome} ...${total} target=${to || source} />`}>
       <${Facts} items=${[
-        ['Letters', letter.length ? named(letter, letter.length) : `${count(waiting)} now, listed here or not`],
+        keyed.length > 0 && [keyed.length > 1 ? 'Keys' : 'Key', html`<${Keys} letters=${keyed} />`],
+        letter.length
+          ? ['Partition/offset', html`<span class="mono">${named(letter, letter.length)}</span>`]
+          : ['Letters', `${count(waiting)} now, listed here or not`],
         reason.length > 0 && ['Reason', html`<${ReasonText} reason=${reason[0]} />`],
       ]} />
-      <${Field} label="Send to" hint="All groups and pipelines of this stream get the messages, as new ones.">
+      <${Field} label="Send to another stream (optional)"
+        hint="All groups and pipelines of ${to || source || 'the stream'} get the messages, as new ones.">
         <input placeholder=${source} value=${other} onInput=${onValue((text) => setOther(text.trim()))} />
       <//>
     <//>`;
+}
+
+/** @param {{letters: Letter[]}} props */
+function Keys({ letters }) {
+  const keys = letters.slice(0, MOST_NAMED).map(({ key, keyEncoding }, index) => html`
+    ${index > 0 && ', '}<${InlineValue} value=${key} encoding=${keyEncoding} max=${60} />`);
+  return html`${keys}${letters.length > MOST_NAMED && ', …'}`;
 }
 
 /** @param {Result} result */
@@ -99,7 +113,8 @@ function Outcome({ redriven, kept, sentLetters, keptLetters, target }) {
     ${redriven > 0 && html`
       <${Notice} tone="good" title="Sent ${plural(redriven, 'letter')} to ${target}"
         action=${html`<${Button} small href=${objectHref('Stream', target)}>Open the stream<//>`}>
-        <span class="mono">${named(sentLetters, redriven)}</span>
+        <p>From partition/offset <span class="mono">${named(sentLetters, redriven)}</span></p>
+        <p>A message that fails again comes back as a new letter.</p>
       <//>`}
     ${kept > 0 && html`
       <${Notice} tone="warning" title="Kept ${plural(kept, 'letter')} for a later redrive">

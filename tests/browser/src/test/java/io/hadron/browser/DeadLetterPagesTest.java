@@ -4,9 +4,12 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.microsoft.playwright.options.AriaRole.LINK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import io.hadron.client.Consumer;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
+import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,16 @@ class DeadLetterPagesTest extends OrdersTest {
         open("/dlq/" + billing);
 
         tableRows().nth(1).getByText("Redrive").click();
+        // Neither a held Enter nor the second half of a double click confirms.
+        Locator submit = page.locator("dialog [type=submit]");
+        String held = "new KeyboardEvent('keydown', {key: 'Enter', repeat: true, ...usual})";
+        for (String event : List.of(held, "new MouseEvent('click', {detail: 2, ...usual})")) {
+            Object passed =
+                    submit.evaluate(
+                            "(button, usual) => button.dispatchEvent(" + event + ")",
+                            Map.of("bubbles", true, "cancelable", true));
+            assertThat(passed).as(event).isEqualTo(false);
+        }
         confirmAndExpect("Sent 1 letter");
         tableRows().nth(0).getByLabel("Select").check();
         tableRows().nth(3).getByLabel("Select").check();
@@ -52,10 +65,12 @@ class DeadLetterPagesTest extends OrdersTest {
         assertThat(stored().stream().skip(4).map(Message::valueText))
                 .containsExactlyInAnyOrder("order 1", "order 0", "order 3");
 
+        tableRows().nth(2).getByLabel("Select").check();
         press("Purge");
         page.getByLabel("to confirm").fill(billing);
         confirm();
         assertThat(page.getByText("No dead letters.")).isVisible();
+        assertThat(page.getByText("1 selected")).hasCount(0);
     }
 
     private void reject(int count, IntFunction<String> reasons) {
