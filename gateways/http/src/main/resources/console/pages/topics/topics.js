@@ -52,14 +52,17 @@ export default function TopicsPage() {
   useLayoutEffect(() => setTyped(pattern), [pattern]);
   const heard = useMemo(() => new HeardMessages(), [pattern]);
   const { rows, total, dropped } = useStore(heard.state);
-  const on = Boolean(pattern) && !stopped;
-  const { state, error } = useEvents(on ? path`/topics/${pattern}` : null, {}, (json) => heard.receive(json));
+  const route = pattern && !stopped ? path`/topics/${pattern}` : null;
+  const { state, error } = useEvents(route, {}, (json) => heard.receive(json));
+  const on = route !== null && state !== 'failed';
 
   const wanted = typed.trim() || '>';
   const needs = [need('topicsListen', wanted)];
   const listen = () => {
     setPattern(wanted);
-    setStopped(false);
+    // A failed subscription has to end before it can start again.
+    setStopped(state === 'failed');
+    if (state === 'failed') setTimeout(() => setStopped(false));
   };
   const example = (pattern === '>' ? '' : pattern.replace(/[*>]/g, 'test')) || 'orders.paid';
   /** @param {string} label @param {string} [kind] */

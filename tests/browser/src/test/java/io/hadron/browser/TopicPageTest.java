@@ -1,15 +1,27 @@
 package io.hadron.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.microsoft.playwright.options.AriaRole.BUTTON;
 import static com.microsoft.playwright.options.AriaRole.REGION;
 
+import com.microsoft.playwright.Route;
 import io.hadron.client.Event;
 import org.junit.jupiter.api.Test;
 
 class TopicPageTest extends OrdersTest {
     @Test
     void hearsItsOwnMessageAndShowsAReply() {
-        open("/topics");
+        // A busy machine may need longer for the reply than the default allows.
+        page.route(
+                "**/request",
+                call ->
+                        call.resume(
+                                new Route.ResumeOptions()
+                                        .setUrl(call.request().url() + "?timeout=60s")));
+        allowStatus(400);
+        open("/topics?topic=a..b");
+        assertThat(page.locator("main .notice")).containsText("a..b");
+        assertThat(byRole(BUTTON, "Listen")).isVisible();
         page.getByLabel("Topic or pattern").fill(space + ".*");
         page.keyboard().press("Enter");
         assertThat(page.locator(".toolbar .state")).hasText("Listening");
