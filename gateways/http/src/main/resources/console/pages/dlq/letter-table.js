@@ -10,6 +10,7 @@ import { Notice, State } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
 import { Text, visible } from '../../kit/text.js';
 import { Ago, Time } from '../../kit/time.js';
+import { toast } from '../../kit/toast.js';
 import {
   KEY_COLUMN, KeyOf, MessageLink, placeOf, readMessage, VALUE_COLUMN, ValueAndHeaders,
 } from '../messages/message.js';
@@ -35,7 +36,12 @@ export function useSelection(rows = []) {
   const named = new Set(text.split(','));
   return [
     rows.filter(({ letter, state }) => state !== 'sent' && named.has(letter)).map(placeOf),
-    (letters) => set(letters.slice(0, MOST_SELECTED).join(',')),
+    (letters) => {
+      if (letters.length > MOST_SELECTED) {
+        toast(`A selection holds ${MOST_SELECTED} letters. For more, redrive a reason or all.`, { tone: 'warning' });
+      }
+      set(letters.slice(0, MOST_SELECTED).join(','));
+    },
   ];
 }
 
@@ -52,13 +58,13 @@ function LetterState({ state, keptBecause }) {
  */
 export function LetterTable({ rows, action, ...rest }) {
   const [selection, select] = useSelection(rows);
-  const unsent = (rows ?? []).filter(({ state }) => state !== 'sent').map(placeOf).slice(0, MOST_SELECTED);
+  const unsent = (rows ?? []).filter(({ state }) => state !== 'sent').map(placeOf);
   /** @param {string} label @param {string[]} letters */
   const box = (label, letters) => {
     const others = selection.filter((letter) => !letters.includes(letter));
     return html`
       <${Check} label=${label} disabled=${!letters.length}
-        checked=${letters.length > 0 && letters.every((letter) => selection.includes(letter))}
+        checked=${letters.length > 0 && letters.slice(0, MOST_SELECTED).every((letter) => selection.includes(letter))}
         onChange=${(/** @type {boolean} */ on) => select(on ? [...others, ...letters] : others)} />`;
   };
   /** @type {import('../../kit/table.js').Column<Row>[]} */
