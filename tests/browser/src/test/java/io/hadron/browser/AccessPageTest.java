@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.RequestOptions;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AccessPageTest extends ActionPageTest {
@@ -74,6 +76,30 @@ class AccessPageTest extends ActionPageTest {
         action("Delete").click();
         confirmByTyping("helpdesk");
         assertThat(rowsOf("Users")).hasCount(0);
+    }
+
+    @Test
+    void aViewerChangesTheirOwnPasswordAndSignsInAgain() {
+        securedNode()
+                .http(
+                        "POST",
+                        "/users/night-shift?role=viewer",
+                        "{\"password\":\"the old password\"}");
+        var access = securedNode().client().admin().access();
+        RequestOptions login =
+                RequestOptions.create()
+                        .setData(Map.of("user", "night-shift", "password", "the old password"));
+        assertThat(page.request().post(securedNode().base() + "/api/v1/session", login)).isOK();
+        allowStatus(401);
+        open(securedNode(), "/access");
+        action("Change my password").click();
+        Locator fields = openDialog().locator("[type=password]");
+        fields.nth(0).fill("the old password");
+        fields.nth(1).fill("the new password");
+        fields.nth(2).fill("the new password");
+        confirmation().click();
+        assertThat(byRole(AriaRole.HEADING, "Sign in to Hadron")).isVisible();
+        assertFalse(access.login("night-shift", "the new password").secret().isEmpty());
     }
 
     private void typeTwice(String password) {

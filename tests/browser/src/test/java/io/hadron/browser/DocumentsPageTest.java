@@ -35,6 +35,20 @@ class DocumentsPageTest extends ActionPageTest {
     }
 
     @Test
+    void opensADroppedFile() {
+        open("/documents");
+        editor().evaluate(
+                        """
+                        (area) => {
+                          const dataTransfer = new DataTransfer();
+                          dataTransfer.items.add(new File(['kind: Stream'], 'log.yaml'));
+                          area.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+                        }\
+                        """);
+        assertThat(editor()).hasValue("kind: Stream");
+    }
+
+    @Test
     void opensAFileMarksItsProblemAndAppliesOnlyAFreshPlan() {
         open("/documents");
         choose("old.yaml", "# caf\u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
