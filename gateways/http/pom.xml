@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>hadron-http-gateway</artifactId>
-  <name>Hadron HTTP gateway</name>
+  <name>Hadron http-gateway</name>
   <description>The HTTP API and the console of a node</description>
 
   <dependencies>

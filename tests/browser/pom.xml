@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>hadron-browser-tests</artifactId>
-  <name>Hadron browser tests</name>
+  <name>Hadron browser</name>
   <description>The console in a real browser</description>
 
   <dependencies>
