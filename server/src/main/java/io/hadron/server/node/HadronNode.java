@@ -7,8 +7,6 @@ import io.hadron.raft.ControllerHooks;
 import io.hadron.raft.ControllerMetrics;
 import io.hadron.server.admin.AdminPages;
 import io.hadron.server.admin.AdminServer;
-import io.hadron.server.admin.LazyGateway;
-import io.hadron.server.admin.PortLimits;
 import io.hadron.server.admin.Readiness;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
@@ -17,7 +15,6 @@ import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
-import io.hadron.server.logging.StandardError;
 import io.hadron.server.metrics.AccessGauges;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.network.NetworkContext;
@@ -54,8 +51,7 @@ public final class HadronNode implements AutoCloseable {
     private final SpaceWatch space = new SpaceWatch(metrics.store(), partitions);
     private final CatchUpWatch catchUp;
     private final ControllerLink controller = new ControllerLink();
-    private final LazyGateway gateway;
-    private final PortLimits httpLimits;
+    private final AdminStart http;
     private final StartedParts parts = new StartedParts();
     private volatile Supplier<Readiness> readiness = () -> Readiness.waitingFor("start");
     private @Nullable NetworkServer network;
@@ -70,8 +66,7 @@ public final class HadronNode implements AutoCloseable {
         this.ports = new NodePorts(config);
         this.founding = new Founding(config, ports, version, callOff);
         this.starting = new ControllerStart(config, ports);
-        this.gateway = new LazyGateway(config.servesApi());
-        this.httpLimits = PortLimits.of(files.httpConnections(config));
+        this.http = AdminStart.of(config, files);
     }
 
     /** Starts a node and waits until it serves. */
@@ -122,10 +117,10 @@ public final class HadronNode implements AutoCloseable {
         serve(gate);
         startHousekeeping(storage);
         sampleGroups(identity, peers);
-        parts.add(gateway)
+        parts.add(http.gateway())
                 .open(
                         new NodeGatewayHost(
-                                config, version, identity, httpLimits, api, brokers, writers));
+                                config, version, identity, http.limits(), api, brokers, writers));
         reportTroubles(identity, storage, groups, gate);
         warmUp(identity);
     }
@@ -139,25 +134,8 @@ public final class HadronNode implements AutoCloseable {
 
     private void openAdminPort() throws NodeStartException {
         if (config.admin().enabled()) {
-            metrics.counter(
-                    "hadron.log.dropped.lines",
-                    "Log lines that nobody read in time",
-                    StandardError::droppedLines);
             AdminPages pages = new AdminPages(() -> readiness.get(), metrics::scrape, access);
-            metrics.gauge(
-                    "hadron.http.memory.bytes",
-                    "Memory that HTTP requests and their buffers hold",
-                    httpLimits.memory()::used);
-            admin =
-                    openPort(
-                            () ->
-                                    AdminServer.start(
-                                            ports,
-                                            pages,
-                                            gateway,
-                                            httpLimits,
-                                            metrics.network()::refusedByAdmin),
-                            "admin.port (--http-port)");
+            admin = openPort(() -> http.open(ports, pages, metrics), "admin.port (--http-port)");
         }
     }
 
