@@ -31,8 +31,7 @@ final class ResultTable {
             Pattern.compile(
                     "(?m)^\\| (F\\d+) \\|[^|]*\\|[^|]*\\| ((?:good|\\*\\*BAD\\*\\*) \\|.*) \\|$");
 
-    private static final String IN_EVERY_BUILD =
-            "played by `UpgradesTest` in every continuous build";
+    private static final String IN_EVERY_BUILD = "played by `UpgradesTest` in the whole suite";
 
     /** Scenarios whose regular runs write no report. */
     private static final Map<String, String> UNREPORTED =

@@ -21,6 +21,7 @@ class UpgradesTest {
     }
 
     @Test
+    @Tag("campaign")
     void threeNodesAreReplacedOneByOneUnderLoad() throws Exception {
         nothingIsLostAndNoClientFails("F90");
     }

@@ -39,6 +39,7 @@ class MembershipTest {
 
     @Test
     @Tag("alone")
+    @Tag("campaign")
     void nodesAreDrainedRemovedAndReplaced() throws Exception {
         try (RealCluster cluster = RealCluster.start(folder, 3);
                 HadronClient client = cluster.connect()) {

@@ -42,6 +42,7 @@ class OutageTest {
 
     @Test
     @Tag("alone")
+    @Tag("campaign")
     void leadersStandStillAreKilledAndStop() throws Exception {
         try (RealCluster cluster = RealCluster.start(folder, 3);
                 HadronClient client = cluster.connect()) {
