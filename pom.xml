@@ -30,9 +30,13 @@
     <module>integrations/outbox</module>
     <module>integrations/testkit</module>
     <module>operations</module>
+    <module>integrations/plugin-api</module>
+    <module>integrations/worker</module>
     <module>gateways/http</module>
     <module>cli</module>
     <module>tests/fixtures</module>
+    <module>integrations/plugin-aws</module>
+    <module>integrations/plugin-kafka</module>
     <module>tests/history</module>
     <module>tests/simulation</module>
     <module>bench</module>
@@ -52,6 +56,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <aws.version>2.59.7</aws.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -174,6 +179,16 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-plugin-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-worker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

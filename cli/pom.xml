@@ -40,6 +40,10 @@
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
+      <artifactId>hadron-worker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
       <artifactId>hadron-server</artifactId>
     </dependency>
     <dependency>
