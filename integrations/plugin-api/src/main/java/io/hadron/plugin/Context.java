@@ -1,0 +1,71 @@
+package io.hadron.plugin;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The document and the worker, as a plugin sees them. Any thread may call it. */
+public interface Context {
+    /** The name of the connector or job. */
+    String name();
+
+    /** True if the code runs for a job. */
+    boolean isJob();
+
+    /** The document's {@code config}; for {@link JobCode}, its {@code settings}. */
+    Settings config();
+
+    /**
+     * The fields of the document's Account, such as {@code endpoint} and {@code region}; empty
+     * without an Account.
+     */
+    Settings account();
+
+    /** The names of the Account's secrets. */
+    List<String> secretNames();
+
+    /**
+     * Reads a secret of the Account from its file. Call this at each use, since the file may
+     * change.
+     *
+     * @throws Fatal if the Account or the worker lacks the secret
+     */
+    String secret(String name);
+
+    /** The document's {@code parallel}. */
+    int parallel();
+
+    /** The document's {@code timeout}, after which a call is interrupted. */
+    Duration timeout();
+
+    /** The place where a source begins. */
+    Start start();
+
+    /** Waits until the rates of the document and its Account allow one call to the other system. */
+    void permit() throws InterruptedException;
+
+    /** Shows a short text in the status, in place of the previous one. */
+    void report(String text);
+
+    /** Adds to a counter in the status and the metrics. Use few names. */
+    void count(String counter, long amount);
+
+    /**
+     * Ends the job with this result when the calling task returns, and cancels the other tasks.
+     * Call it on the thread of {@link JobCode#run}.
+     */
+    void finishJob(byte[] result);
+
+    /**
+     * The real path of the worker's folder {@code --files}.
+     *
+     * @throws Fatal if the worker has no such folder
+     */
+    Path filesFolder();
+
+    /**
+     * A source that reads a store as the source {@code directory} reads a folder, with its formats
+     * and settings. It closes the store.
+     */
+    Source files(FileStore store);
+}

@@ -1,0 +1,25 @@
+package io.hadron.plugin;
+
+/**
+ * Opens the code of one type. A factory implements one of {@link SourceFactory}, {@link
+ * ListenerFactory}, {@link SinkFactory}, {@link JobFactory} and {@link StageFactory}, and has a
+ * public constructor without parameters.
+ *
+ * <p>Each worker opens the code once for each connector or job, and again when the document or the
+ * plugin changes. Check settings and secrets while opening, so that a mistake shows before any data
+ * moves.
+ */
+public interface Factory {
+    /** The version of this API. It rises when the API gains something. */
+    int API_VERSION = 1;
+
+    /**
+     * The name of the type in documents: the value of {@code source}, {@code sink} or {@code run}.
+     */
+    String name();
+
+    /** The oldest version of the API that the code works with. Older workers refuse the plugin. */
+    default int apiVersion() {
+        return 1;
+    }
+}

@@ -1,0 +1,24 @@
+package io.hadron.plugin;
+
+import io.hadron.client.Message;
+import java.util.List;
+
+/**
+ * Writes messages to another system, at least once. Up to {@code parallel} threads call it at a
+ * time.
+ */
+public interface Sink extends AutoCloseable {
+    /**
+     * Returns when the other system has stored the batch. After an exception the batch comes again.
+     */
+    void write(List<Message> batch, Emitter out) throws Exception;
+
+    /** The batches that this sink wants. */
+    default Batching batching() {
+        return Batching.DEFAULT;
+    }
+
+    /** Called after all other calls have returned. */
+    @Override
+    default void close() {}
+}

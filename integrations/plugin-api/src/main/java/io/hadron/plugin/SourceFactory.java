@@ -1,0 +1,10 @@
+package io.hadron.plugin;
+
+/** Opens a {@link Source}. Documents name it in {@code source}. */
+public interface SourceFactory extends Factory {
+    /**
+     * Throws {@link Fatal} for settings that cannot work. After other exceptions the worker tries
+     * again.
+     */
+    Source open(Context context) throws Exception;
+}
