@@ -1,0 +1,81 @@
+package io.hadron.operations.work;
+
+import io.hadron.client.Event;
+import io.hadron.client.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The state of one worker, which it publishes every two seconds. No text holds a secret.
+ *
+ * @param instance a random id of the process, since two workers may have one name
+ * @param running the slots in use
+ * @param work an entry for each connector and unfinished job that matches the labels
+ */
+public record Report(
+        String name,
+        String instance,
+        State state,
+        Map<String, String> labels,
+        int slots,
+        int running,
+        long startedMs,
+        List<Work> work) {
+
+    /** {@code STOPPED} is the last report of a worker. */
+    public enum State {
+        ALIVE,
+        LOW_MEMORY,
+        DRAINING,
+        STOPPED
+    }
+
+    /** {@code REFUSED}: this worker cannot run the document, and leaves it to the others. */
+    public enum Health {
+        RUNNING,
+        RETRYING,
+        PARKED,
+        REFUSED
+    }
+
+    /**
+     * A connector or job on this worker. The figures count from the worker's start.
+     *
+     * @param id the id of the document
+     * @param error empty while the health is {@code RUNNING}
+     * @param note the last text that the code has reported
+     * @param lastProgressMs 0 = never
+     */
+    public record Work(
+            String kind,
+            String name,
+            long id,
+            Health health,
+            String error,
+            String note,
+            long records,
+            long throttledMs,
+            long lastProgressMs,
+            Map<String, Long> counters,
+            List<Running> tasks) {}
+
+    /**
+     * A task during its turn.
+     *
+     * @param error the failure of this turn or the previous one; empty = none
+     */
+    public record Running(
+            String kind, String id, String checkpoint, String error, long runningMs) {}
+
+    public Event event() {
+        return Event.record(name, ReportJson.write(this));
+    }
+
+    /**
+     * Throws {@link IllegalArgumentException} unless the message is a report of a known version.
+     */
+    public static Report decode(Message message) {
+        return ReportJson.read(Objects.requireNonNullElse(message.valueText(), ""));
+    }
+}
