@@ -1,0 +1,139 @@
+package io.hadron.worker.report;
+
+import io.hadron.operations.work.Report;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The figures and troubles of one connector or job on this worker. Thread-safe. */
+public final class Activity {
+    private static final Logger LOG = LoggerFactory.getLogger("io.hadron.worker");
+    private static final int MAX_COUNTERS = 32;
+    private static final long LOG_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Trouble(Report.Health health, String error) {}
+
+    private final String kind;
+    private final String name;
+    private final long id;
+    private final Scrubber scrubber;
+    private final LongAdder records = new LongAdder();
+    private final LongAdder throttledMs = new LongAdder();
+    private final Map<String, Long> counters = new ConcurrentSkipListMap<>();
+    private final Map<Object, Trouble> troubles = new ConcurrentHashMap<>();
+    private volatile long lastProgressMs;
+    private volatile String note = "";
+    private long loggedNanos = System.nanoTime() - LOG_GAP_NANOS;
+    private long unlogged;
+
+    public Activity(String kind, String name, long id, Scrubber scrubber) {
+        this.kind = kind;
+        this.name = name;
+        this.id = id;
+        this.scrubber = scrubber;
+    }
+
+    /** Counts records that have reached their target. */
+    public void progressed(long count) {
+        if (count > 0) {
+            records.add(count);
+            lastProgressMs = System.currentTimeMillis();
+        }
+    }
+
+    /** Counts time spent waiting for a rate limit. */
+    public void throttled(long ms) {
+        throttledMs.add(ms);
+    }
+
+    /** Shows and logs a failure, until {@link #recovered} is called with an equal key. */
+    public void retrying(Object key, Throwable cause) {
+        troubled(key, Report.Health.RETRYING, cause);
+    }
+
+    /** As {@link #retrying}, with any health. */
+    public void troubled(Object key, Report.Health health, Throwable cause) {
+        Trouble trouble = new Trouble(health, scrubber.describe(cause));
+        if (!trouble.equals(troubles.put(key, trouble))) {
+            warn(trouble.error());
+        }
+    }
+
+    public void recovered(Object key) {
+        troubles.remove(key);
+    }
+
+    /** Forgets the troubles of code that was closed. */
+    public void recoveredExcept(Object key) {
+        troubles.keySet().removeIf(other -> !other.equals(key));
+    }
+
+    /** Logs at most one line a second, so that an outage cannot fill a disk. */
+    public void warn(String text) {
+        long skipped;
+        synchronized (this) {
+            if (System.nanoTime() - loggedNanos < LOG_GAP_NANOS) {
+                unlogged++;
+                return;
+            }
+            loggedNanos = System.nanoTime();
+            skipped = unlogged;
+            unlogged = 0;
+        }
+        LOG.warn(
+                "{} {}: {}{}",
+                kind,
+                name,
+                scrubber.line(text),
+                skipped == 0 ? "" : " (" + skipped + " earlier warnings were left out)");
+    }
+
+    /** Shows a text in place of the previous one. */
+    public void note(String text) {
+        note = text;
+    }
+
+    /** Adds to a counter. Names beyond the first 32 share the counter {@code other}. */
+    public void count(String counter, long amount) {
+        boolean fits = counters.containsKey(counter) || counters.size() < MAX_COUNTERS;
+        counters.merge(fits ? counter : "other", amount, Long::sum);
+    }
+
+    public Report.Work report(List<Report.Running> tasks) {
+        Trouble worst =
+                troubles.values().stream()
+                        .max(Comparator.comparing(Trouble::health))
+                        .orElse(new Trouble(Report.Health.RUNNING, ""));
+        Map<String, Long> counts = new TreeMap<>();
+        counters.forEach(
+                (counter, count) -> counts.merge(scrubber.line(counter), count, Long::sum));
+        return new Report.Work(
+                kind,
+                name,
+                id,
+                worst.health(),
+                worst.error(),
+                scrubber.line(note),
+                records.sum(),
+                throttledMs.sum(),
+                lastProgressMs,
+                counts,
+                tasks.stream().map(this::scrubbed).toList());
+    }
+
+    private Report.Running scrubbed(Report.Running task) {
+        return new Report.Running(
+                task.kind(),
+                scrubber.line(task.id()),
+                scrubber.line(task.checkpoint()),
+                task.error(),
+                task.runningMs());
+    }
+}
