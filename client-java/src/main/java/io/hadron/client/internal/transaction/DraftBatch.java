@@ -35,6 +35,7 @@ final class DraftBatch {
     private int bytes;
     private boolean byKey;
     private volatile boolean duplicate;
+    private volatile boolean answered;
 
     DraftBatch(
             TargetStreams.Target target,
@@ -116,8 +117,15 @@ final class DraftBatch {
         return duplicate;
     }
 
-    void markDuplicate() {
-        duplicate = true;
+    /** Returns false if only the outcome of the transaction has arrived. */
+    boolean isAnswered() {
+        return answered;
+    }
+
+    void answered(long base, boolean known) {
+        duplicate = known;
+        answered = true;
+        baseOffset.complete(base);
     }
 
     CompletableFuture<Long> baseOffset() {

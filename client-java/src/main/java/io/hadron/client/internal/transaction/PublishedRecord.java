@@ -33,6 +33,15 @@ final class PublishedRecord implements PendingRecord {
     }
 
     @Override
+    public boolean duplicate() {
+        offset();
+        if (!slot.batch().isAnswered()) {
+            throw new IllegalStateException("the commit's answer was lost; ask before the commit");
+        }
+        return slot.batch().isDuplicate();
+    }
+
+    @Override
     public CompletableFuture<Long> offsetAsync() {
         return transaction.offsetOf(slot.batch(), Then.TELL).thenApply(slot::offset);
     }

@@ -187,10 +187,7 @@ final class TransactionSender {
             wait.over(true);
             Set<Integer> duplicates = Set.copyOf(response.getDuplicatesList());
             for (int i = 0; i < batches.size(); i++) {
-                if (duplicates.contains(i)) {
-                    batches.get(i).markDuplicate();
-                }
-                batches.get(i).baseOffset().complete(response.getBaseOffsets(i));
+                batches.get(i).answered(response.getBaseOffsets(i), duplicates.contains(i));
             }
             if (header.getThen() == Then.COMMIT) {
                 committed(List.of());

@@ -163,7 +163,7 @@ class OutTableTest {
                 Publisher publisher = client.publisher(stream)) {
             CompletableFuture<Receipt> outside;
             try (Transaction tx = client.begin()) {
-                tx.publish(stream, row(1)).offset();
+                assertThat(tx.publish(stream, row(1)).duplicate()).isFalse();
                 assertThat(NODE.run("pub", stream, "v", "--id", "1", "--timeout", "1s").err())
                         .contains("ID_IN_TRANSACTION", tx.id());
                 outside = publisher.publishAsync(row(1));
