@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.hadron.operations.Json;
+import io.hadron.operations.data.CsvSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A field of JSON objects: its name, or names with dots for a nested field. */
 record JsonField(String path, boolean anyCase) {
-    static final String MISSING = "there is no field ";
     private static final int NAMED_FIELDS = 20;
 
     /**
@@ -35,7 +35,7 @@ record JsonField(String path, boolean anyCase) {
             if (found.size() != 1) {
                 throw new IllegalArgumentException(
                         found.isEmpty()
-                                ? MISSING + path + " among " + others
+                                ? CsvSource.MISSING_FIELD + path + " among " + others
                                 : "the field " + path + " appears twice");
             }
             return found.getFirst().orElse(null);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.client.Event;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.CsvSource;
 import io.hadron.operations.data.EventJson;
 import io.hadron.operations.data.Events;
 import io.hadron.operations.data.RecordJson;

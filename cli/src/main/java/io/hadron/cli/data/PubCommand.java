@@ -10,6 +10,8 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.AnyLineEnds;
+import io.hadron.operations.data.CsvSource;
 import io.hadron.operations.data.Duplicates;
 import io.hadron.operations.data.EventSource;
 import io.hadron.operations.data.Events;
@@ -163,18 +165,7 @@ public final class PubCommand extends CliCommand {
     private byte[] checked(Session session, byte[] line) {
         if (firstLine) {
             firstLine = false;
-            String head =
-                    new String(
-                            line, 0, Math.min(line.length, 64 << 10), StandardCharsets.ISO_8859_1);
-            if (head.matches("(?s)\\x00?(\\p{Print}\\x00){3}.*")) {
-                session.say(
-                        "The input looks like UTF-16 without a byte-order mark, and is not converted;"
-                                + " iconv -f UTF-16 -t UTF-8 does that.");
-            } else if (head.indexOf('\r') >= 0) {
-                session.say(
-                        "The first line contains a carriage return, which does not end a record;"
-                                + " tr '\\r' '\\n' converts such line ends.");
-            }
+            LineReader.doubt(line).ifPresent(session::say);
         }
         return line;
     }

@@ -2,8 +2,11 @@ package io.hadron.operations.data;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LineReader implements AutoCloseable {
     private static final int BUFFER = 64 << 10;
+    private static final Pattern WIDE_TEXT = Pattern.compile("\\x00?(\\p{Print}\\x00){3}");
 
     private final InputStream in;
     private final IntSupplier longestLine;
@@ -80,6 +84,27 @@ public final class LineReader implements AutoCloseable {
         }
         line++;
         return withoutReturn(held, length);
+    }
+
+    /** Returns a warning if a first line shows that its file is split in the wrong places. */
+    public static Optional<String> doubt(byte[] firstLine) {
+        String head =
+                new String(
+                        firstLine,
+                        0,
+                        Math.min(firstLine.length, BUFFER),
+                        StandardCharsets.ISO_8859_1);
+        if (WIDE_TEXT.matcher(head).lookingAt()) {
+            return Optional.of(
+                    "The input looks like UTF-16 without a byte-order mark, and is not converted;"
+                            + " iconv -f UTF-16 -t UTF-8 does that.");
+        }
+        if (head.indexOf('\r') >= 0) {
+            return Optional.of(
+                    "The first line contains a carriage return, which does not end a record;"
+                            + " tr '\\r' '\\n' converts such line ends.");
+        }
+        return Optional.empty();
     }
 
     /** Doubles the buffer for long lines. Most lines fit at once. */

@@ -1,4 +1,4 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,9 +7,6 @@ import io.hadron.client.Event;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
-import io.hadron.operations.data.EventSource;
-import io.hadron.operations.data.LineReader;
-import io.hadron.operations.data.RecordJson;
 import java.io.IOException;
 import java.nio.CharBuffer;
 import java.util.ArrayList;
@@ -27,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It splits the rows itself. A CSV library reads ahead, which delays the rows of a pipe.
  */
-final class CsvSource implements EventSource {
-    static final String NOT_UTF8 =
+public final class CsvSource implements EventSource {
+    /** A failure of the conversion that begins so gets the advice about titles. */
+    public static final String MISSING_FIELD = "there is no field ";
+
+    public static final String NOT_UTF8 =
             "not UTF-8 text; convert the file, for instance with iconv -f WINDOWS-1252 -t UTF-8";
     private static final String TITLE =
             "; if a title or a comment stands above the header, pass over it with --skip-lines N";
@@ -54,7 +54,7 @@ final class CsvSource implements EventSource {
     private long position;
     private long rowStart;
 
-    CsvSource(
+    public CsvSource(
             LineReader lines,
             int longestRow,
             Function<byte[], Event> toEvent,
@@ -86,7 +86,7 @@ final class CsvSource implements EventSource {
             }
             return null;
         } catch (IOException | IllegalArgumentException e) {
-            boolean lacksColumn = String.valueOf(e.getMessage()).startsWith(JsonField.MISSING);
+            boolean lacksColumn = String.valueOf(e.getMessage()).startsWith(MISSING_FIELD);
             throw new OperationFailure(
                     FailureKind.FAILED,
                     "line " + position + ": " + e.getMessage() + (lacksColumn ? TITLE : ""),

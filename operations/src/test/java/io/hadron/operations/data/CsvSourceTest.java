@@ -1,10 +1,9 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
-import io.hadron.operations.data.LineReader;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;

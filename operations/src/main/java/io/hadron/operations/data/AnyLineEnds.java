@@ -1,14 +1,14 @@
-package io.hadron.cli.data;
+package io.hadron.operations.data;
 
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Turns the line ends CR and CR LF into LF, without reading ahead. */
-final class AnyLineEnds extends InputStream {
+public final class AnyLineEnds extends InputStream {
     private final InputStream in;
     private boolean afterReturn;
 
-    AnyLineEnds(InputStream in) {
+    public AnyLineEnds(InputStream in) {
         this.in = in;
     }
 
