@@ -16,7 +16,6 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +76,7 @@ public final class TextStream extends InputStream {
     private static InputStream unpacked(InputStream in) throws IOException {
         byte[] head = head(in);
         if (startsWith(head, GZIP)) {
-            return new GZIPInputStream(new Parts(joined(head, in)), HEAD);
+            return WholeGzip.of(new Parts(joined(head, in)));
         }
         return startsWith(head, ZSTD)
                 ? PackedFile.zstd(new Parts(joined(head, in)))
