@@ -52,6 +52,11 @@ public final class LineReader implements AutoCloseable {
         this.maxBytes = longestLine.getAsInt();
     }
 
+    /** Continues the count of lines, for a stream that begins within a file. */
+    public void startAfter(long lines) {
+        line = lines;
+    }
+
     /** Returns the next line; null = the end. */
     public byte @Nullable [] next() throws IOException {
         byte[] held = new byte[0];

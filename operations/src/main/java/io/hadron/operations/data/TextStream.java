@@ -38,6 +38,8 @@ public final class TextStream extends InputStream {
 
     private final InputStream source;
     private @Nullable InputStream text;
+    private boolean packed;
+    private int removed;
 
     public TextStream(InputStream source) {
         this.source = source;
@@ -73,8 +75,17 @@ public final class TextStream extends InputStream {
         source.close();
     }
 
-    private static InputStream unpacked(InputStream in) throws IOException {
+    /**
+     * The number of leading bytes that were removed; -1 if the bytes are converted, or nothing was
+     * read yet.
+     */
+    public int removed() {
+        return packed || text == null || text instanceof Transcoded ? -1 : removed;
+    }
+
+    private InputStream unpacked(InputStream in) throws IOException {
         byte[] head = head(in);
+        packed = startsWith(head, GZIP) || startsWith(head, ZSTD);
         if (startsWith(head, GZIP)) {
             return WholeGzip.of(new Parts(joined(head, in)));
         }
@@ -83,9 +94,10 @@ public final class TextStream extends InputStream {
                 : joined(head, in);
     }
 
-    private static InputStream plain(InputStream in) throws IOException {
+    private InputStream plain(InputStream in) throws IOException {
         byte[] head = head(in);
         if (startsWith(head, UTF_8)) {
+            removed = UTF_8.length;
             return without(UTF_8, head, in);
         }
         if (startsWith(head, UTF_32LE)) {

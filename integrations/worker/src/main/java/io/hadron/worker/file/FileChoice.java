@@ -1,0 +1,50 @@
+package io.hadron.worker.file;
+
+import io.hadron.plugin.Context;
+import io.hadron.plugin.FileStore;
+import io.hadron.plugin.Settings;
+import io.hadron.plugin.Start;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which files of a listing are read. */
+record FileChoice(Glob match, Duration settle, Duration maxAge, Start start) {
+    /**
+     * An id is kept a day longer than maxAge. A file that is dated further ahead would outlive its
+     * id.
+     */
+    private static final Duration AHEAD = Duration.ofHours(12);
+
+    static FileChoice of(Context context) {
+        Settings config = context.config();
+        return new FileChoice(
+                new Glob(config.text("match", "*")),
+                context.isJob() ? Duration.ZERO : config.duration("settle", Duration.ofSeconds(2)),
+                config.duration("maxAge", Duration.ZERO),
+                context.start());
+    }
+
+    /** Returns the reason to leave the file out, in words for the status; null if it is read. */
+    @Nullable String objection(FileStore.File file, Instant now) {
+        String path = file.path();
+        if (path.endsWith("/") && !Glob.isHidden(path)) {
+            // The store could not list this folder. Its task shows the cause.
+            return null;
+        }
+        if (!match.matches(path)) {
+            return Glob.isHidden(path) ? "hidden" : "not matching";
+        }
+        Duration age = Duration.between(file.modified(), now);
+        if (start.kind() != Start.Kind.FIRST && file.modified().isBefore(start.time())) {
+            return "older than the reset";
+        }
+        if (maxAge.isPositive() && age.compareTo(maxAge) > 0) {
+            return "older than maxAge";
+        }
+        if (maxAge.isPositive() && age.plus(AHEAD).isNegative()) {
+            return "dated in the future";
+        }
+        return age.abs().compareTo(settle) < 0 ? "still changing" : null;
+    }
+}

@@ -1,0 +1,135 @@
+package io.hadron.worker.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.hadron.client.Event;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.data.AnyLineEnds;
+import io.hadron.operations.data.CsvSource;
+import io.hadron.operations.data.EventSource;
+import io.hadron.operations.data.LineReader;
+import io.hadron.operations.data.TextStream;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Fatal;
+import io.hadron.plugin.FileStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** An open file that yields its lines or rows as records. Not thread-safe. */
+final class FileCursor implements AutoCloseable {
+    private final String path;
+    private final Context context;
+    private final StoredBytes bytes;
+    private final InputStream text;
+    private final LineReader lines;
+    private final EventSource records;
+    private final boolean csv;
+    private final long firstByte;
+    private final int largest;
+
+    /** Opens the file at the position if that allows a seek, and else at its start. */
+    FileCursor(Context context, FileStore store, FileStore.File file, Position from, int largest) {
+        this.path = file.path();
+        this.context = context;
+        this.largest = largest;
+        csv = Format.of(context.config()) == Format.CSV;
+        firstByte = from.canSeek() && !csv ? from.offset() : 0;
+        bytes = new StoredBytes(store, file, firstByte);
+        text = firstByte > 0 ? bytes : new TextStream(bytes);
+        lines = new LineReader(csv ? new AnyLineEnds(text) : text, largest);
+        lines.startAfter(firstByte > 0 ? from.line() : 0);
+        byte[] key = path.getBytes(UTF_8);
+        records =
+                csv
+                        ? new CsvSource(
+                                lines,
+                                largest,
+                                row -> Event.record(key, row),
+                                Math.toIntExact(context.config().number("skipLines", 0)),
+                                this::warn)
+                        : EventSource.of(lines, false, line -> Event.record(key, checked(line)));
+    }
+
+    private byte[] checked(byte[] line) {
+        if (lines.line() == 1) {
+            LineReader.doubt(line)
+                    .ifPresent(doubt -> {
+                        throw new IllegalArgumentException(doubt);
+                    });
+        }
+        return line;
+    }
+
+    private void warn(String doubt) {
+        context.count("doubtfulLines", 1);
+        LoggerFactory.getLogger(FileCursor.class)
+                .warn(
+                        "{}: {}: {}",
+                        context.name(),
+                        Json.compact(TextNode.valueOf(path)),
+                        inDocumentWords(doubt));
+    }
+
+    private static String inDocumentWords(String text) {
+        return text.replace("--skip-lines N", "config.skipLines");
+    }
+
+    /** True if this cursor is the cheapest way to the position. */
+    boolean serves(Position wanted, int largestRecord) {
+        return largest == largestRecord
+                && (wanted.canSeek() ? line() == wanted.line() : line() <= wanted.line());
+    }
+
+    /**
+     * Returns the next record; null at the end.
+     *
+     * @throws IOException if the store fails
+     * @throws Fatal if the content is bad
+     */
+    @Nullable Event next() throws IOException {
+        try {
+            return records.next();
+        } catch (OperationFailure e) {
+            bytes.throwFailure();
+            String advice =
+                    e.getCause() instanceof LineReader.TooLongException
+                            ? "; raise the output's maxRecordSize, or split the line"
+                            : "";
+            throw new Fatal(
+                    path + ": " + inDocumentWords(String.valueOf(e.getMessage())) + advice, e);
+        }
+    }
+
+    /** Passes over input that an earlier turn has stored. */
+    void skip() throws IOException {
+        // The first row of CSV also reads the header.
+        boolean ended = csv && line() == 0 ? next() == null : lines.next() == null;
+        if (ended) {
+            throw new Fatal(
+                    path + " ends before its checkpoint, although its size and time are unchanged");
+        }
+    }
+
+    long line() {
+        return lines.line();
+    }
+
+    Position position() {
+        long before = text instanceof TextStream start ? start.removed() : firstByte;
+        return new Position(line(), csv || before < 0 ? -1 : before + lines.consumed());
+    }
+
+    @Override
+    public void close() {
+        try {
+            text.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
