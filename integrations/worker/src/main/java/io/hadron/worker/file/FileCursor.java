@@ -108,7 +108,7 @@ final class FileCursor implements AutoCloseable {
     /** Passes over input that an earlier turn has stored. */
     void skip() throws IOException {
         // The first row of CSV also reads the header.
-        boolean ended = csv && line() == 0 ? next() == null : lines.next() == null;
+        boolean ended = (csv && line() == 0) ? next() == null : lines.next() == null;
         if (ended) {
             throw new Fatal(
                     path + " ends before its checkpoint, although its size and time are unchanged");

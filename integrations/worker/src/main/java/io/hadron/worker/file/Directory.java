@@ -1,0 +1,181 @@
+package io.hadron.worker.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hadron.plugin.Fatal;
+import io.hadron.plugin.FileStore;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** A folder, or a single file, below the worker's {@code --files}. */
+final class Directory implements FileStore {
+    /** A channel copies through a direct buffer as large as the read. */
+    private static final int LARGEST_READ = 256 << 10;
+
+    private final Path allowed;
+    private final String name;
+    private final Path root;
+    private final boolean forJob;
+
+    Directory(Path allowed, String name, boolean forJob) {
+        this.allowed = allowed;
+        this.name = name;
+        this.forJob = forJob;
+        root = inside(FileNames.resolve(allowed, name).normalize(), name);
+    }
+
+    private Path inside(Path path, String shown) {
+        if (!path.startsWith(allowed)) {
+            throw new Fatal(
+                    shown
+                            + " leads outside the worker's --files. Put the files below that folder.");
+        }
+        return path;
+    }
+
+    /** A missing folder is often a disk that is not mounted yet, so a connector tries again. */
+    private Path realRoot() throws IOException {
+        try {
+            return inside(root.toRealPath(), name);
+        } catch (NoSuchFileException e) {
+            String missing =
+                    "The directory "
+                            + name
+                            + " does not exist in "
+                            + allowed
+                            + ". Create it, or correct config.path.";
+            if (forJob) {
+                throw new Fatal(missing, e);
+            }
+            throw new IOException(missing, e);
+        }
+    }
+
+    @Override
+    public void list(Consumer<File> found) throws IOException {
+        FolderWalk walk = new FolderWalk(allowed, forJob, found);
+        try {
+            Path real = realRoot();
+            if (Files.isDirectory(real)) {
+                walk.folder(real, "");
+            } else {
+                walk.entry(real, FileNames.of(root));
+            }
+        } catch (AccessDeniedException e) {
+            throw denied("list", name, e);
+        }
+    }
+
+    private static IOException denied(String verb, String path, IOException cause) {
+        return new IOException(
+                "The worker's user may not " + verb + " " + path + ". Correct the permissions.",
+                cause);
+    }
+
+    private Path place(File file) throws IOException {
+        Path real = realRoot();
+        return Files.isDirectory(real) ? FileNames.resolve(real, file.path()) : root;
+    }
+
+    @Override
+    public InputStream open(File file, long offset) throws IOException {
+        try {
+            Path real = inside(place(file).toRealPath(), file.path());
+            if (!Files.isReadable(real)) {
+                throw new AccessDeniedException(file.path());
+            }
+            if (Files.isDirectory(real)) {
+                throw new Changed(file);
+            }
+            if (!Files.isRegularFile(real)) {
+                throw new Fatal(
+                        file.path()
+                                + " is a pipe, socket or device. Remove it, or exclude it with config.match.");
+            }
+            return unchanged(
+                    file, real, FileChannel.open(real, LinkOption.NOFOLLOW_LINKS).position(offset));
+        } catch (AccessDeniedException e) {
+            throw denied("read", file.path(), e);
+        } catch (NoSuchFileException e) {
+            // Its id stays in seen, so ending the task would lose the file if it is only elsewhere.
+            throw new Fatal(
+                    file.path()
+                            + (file.path().contains("\uFFFD")
+                                    ? " has a name that is not UTF-8. Rename it."
+                                    : " was listed, but this worker does not find it. Put it back, or choose the workers that have the folder with spec.workers."),
+                    e);
+        }
+    }
+
+    /** Checks the version after each read, so that no byte of another version gets out. */
+    private static InputStream unchanged(File file, Path real, FileChannel channel) {
+        return new FilterInputStream(Channels.newInputStream(channel)) {
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int count = in.read(into, offset, Math.min(length, LARGEST_READ));
+                if (!isVersion(file, real)) {
+                    throw new Changed(file);
+                }
+                return count;
+            }
+        };
+    }
+
+    private static boolean isVersion(File file, Path path) throws IOException {
+        File now =
+                FolderWalk.describe(
+                        file.path(), Files.readAttributes(path, BasicFileAttributes.class));
+        return now.size() == file.size() && now.version().equals(file.version());
+    }
+
+    /**
+     * Renames the file before the last check, so that a version that arrives meanwhile is not
+     * deleted.
+     */
+    @Override
+    public void delete(File file) throws IOException {
+        Path listed =
+                Files.isDirectory(root) || !file.path().equals(FileNames.of(root))
+                        ? place(file)
+                        : root;
+        String mark = UUID.nameUUIDFromBytes(FileSplits.of(file).id().getBytes(UTF_8)).toString();
+        try {
+            Path folder =
+                    inside(Objects.requireNonNull(listed.getParent()).toRealPath(), file.path());
+            Path path = folder.resolve(listed.getFileName());
+            Path aside = folder.resolve(".hadron-deleting-" + mark);
+            if (!Files.exists(aside)) {
+                if (!isVersion(file, path)) {
+                    return;
+                }
+                Files.move(path, aside, StandardCopyOption.ATOMIC_MOVE);
+            }
+            if (isVersion(file, aside)) {
+                Files.delete(aside);
+            } else {
+                Files.move(
+                        aside,
+                        Files.exists(path)
+                                ? FileNames.resolve(folder, mark + "-" + FileNames.of(path))
+                                : path);
+            }
+        } catch (AccessDeniedException e) {
+            throw denied("delete", file.path(), e);
+        } catch (NoSuchFileException e) {
+            // An earlier attempt has deleted it.
+        }
+    }
+}
