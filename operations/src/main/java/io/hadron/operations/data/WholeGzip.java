@@ -1,5 +1,6 @@
 package io.hadron.operations.data;
 
+import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,16 @@ final class WholeGzip extends GZIPInputStream {
     }
 
     static InputStream of(InputStream in) throws IOException {
-        return new WholeGzip(new Packed(in));
+        try {
+            return new WholeGzip(new Packed(in));
+        } catch (EOFException e) {
+            throw named(e);
+        }
+    }
+
+    /** The JDK gives no message for an end within a header or trailer. */
+    private static EOFException named(EOFException early) {
+        return early.getMessage() == null ? new EOFException("the gzip file ends early") : early;
     }
 
     @Override
@@ -34,7 +44,12 @@ final class WholeGzip extends GZIPInputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        int count = super.read(into, offset, length);
+        int count;
+        try {
+            count = super.read(into, offset, length);
+        } catch (EOFException e) {
+            throw named(e);
+        }
         if (count < 0) {
             packed.checkEnd(filled - inf.getRemaining() + TRAILER);
         }
