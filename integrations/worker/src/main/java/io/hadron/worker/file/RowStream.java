@@ -31,7 +31,8 @@ final class RowStream extends InputStream {
     }
 
     private boolean fill() throws IOException {
-        if (!line.hasRemaining() && rows.next() instanceof Event row) {
+        Event row = line.hasRemaining() ? null : rows.next();
+        if (row != null) {
             byte[] json = Objects.requireNonNull(row.value());
             line = ByteBuffer.allocate(json.length + 1).put(json).put((byte) '\n').flip();
         }
