@@ -42,6 +42,10 @@
       <artifactId>hadron-client-java</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-plugin-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

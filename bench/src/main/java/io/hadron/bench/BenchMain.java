@@ -4,6 +4,7 @@ import io.hadron.bench.compare.AccessCommand;
 import io.hadron.bench.compare.CompareCommand;
 import io.hadron.bench.compare.HttpCommand;
 import io.hadron.bench.compare.TopicsCommand;
+import io.hadron.bench.compare.WorkersCommand;
 import io.hadron.bench.feature.IdsCommand;
 import io.hadron.bench.feature.KeysCommand;
 import io.hadron.bench.feature.PipelineCommand;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Command;
             CompareCommand.class,
             AccessCommand.class,
             HttpCommand.class,
+            WorkersCommand.class,
             JmhCommand.class,
             LoadProcessCommand.class,
         })

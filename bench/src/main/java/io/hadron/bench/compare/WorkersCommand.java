@@ -1,0 +1,111 @@
+package io.hadron.bench.compare;
+
+import io.hadron.bench.output.FormOption;
+import io.hadron.client.HadronClient;
+import io.hadron.client.admin.ChangeSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The command {@code hadron bench workers}. */
+@Command(
+        name = "workers",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Measures workers, and Kafka Connect beside them. Starts its own node and workers.",
+            "Exits with 0 if all conditions (bars) are met."
+        })
+public final class WorkersCommand implements Callable<Integer> {
+    enum Part {
+        TURNS,
+        LINES,
+        WEBHOOK,
+        RATE,
+        TAKEOVER
+    }
+
+    @Option(
+            names = "--only",
+            split = ",",
+            description = "Run only these parts: turns, lines, webhook, rate, takeover.")
+    List<Part> only = new ArrayList<>();
+
+    @Option(names = "--rounds", description = "Measurements of each figure (${DEFAULT-VALUE}).")
+    int rounds = 3;
+
+    @Option(names = "--no-connect", description = "Leave out Kafka Connect, which Maven downloads.")
+    boolean withoutConnect;
+
+    @Mixin FormOption output = new FormOption();
+    @Spec CommandSpec spec = CommandSpec.create();
+
+    private final Path home = Path.of(System.getProperty("hadron.home", "."));
+
+    @Override
+    public Integer call() throws IOException {
+        if (rounds < 1 || rounds > 10) {
+            throw new ParameterException(spec.commandLine(), "--rounds must be 1 to 10");
+        }
+        Path script = Path.of(System.getProperty("hadron.launcher", home + "/hadron"));
+        Path work = Files.createTempDirectory("hadron-workers").toRealPath();
+        Findings findings = new Findings(output.text());
+        try (Broker node =
+                        new HadronLauncher(script, "", 1)
+                                .start(Directories.fresh(work, "node"), true);
+                HadronClient client = HadronClient.connect(node.url())) {
+            for (Part part : only.isEmpty() ? List.of(Part.values()) : only) {
+                String name = part.name().toLowerCase(Locale.ROOT);
+                System.err.println("measuring " + name + " ...");
+                client.admin()
+                        .apply(
+                                ChangeSet.of(
+                                        "bench.yaml",
+                                        "{kind: Namespace, metadata: {name: " + name + "}}"));
+                measure(
+                        part,
+                        new WorkerRun(
+                                script,
+                                Directories.fresh(work, name),
+                                node.url(),
+                                client,
+                                rounds,
+                                findings));
+            }
+        } finally {
+            Directories.delete(work);
+        }
+        output.json(findings.summary());
+        return findings.holds() ? 0 : 1;
+    }
+
+    private void measure(Part part, WorkerRun run) throws IOException {
+        switch (part) {
+            case TURNS -> new WorkerTurns(run).rates();
+            case LINES -> lines(run);
+            case WEBHOOK -> new WorkerCalls(run).unlimited();
+            case RATE -> new WorkerCalls(run).limited();
+            case TAKEOVER -> new WorkerTurns(run).changes();
+        }
+    }
+
+    private void lines(WorkerRun run) throws IOException {
+        if (withoutConnect) {
+            new WorkerLines(run).alone();
+            return;
+        }
+        try (ConnectCluster connect =
+                new ConnectCluster(home, Directories.fresh(run.dir(), "kafka"))) {
+            new WorkerLines(run).against(connect);
+        }
+    }
+}
