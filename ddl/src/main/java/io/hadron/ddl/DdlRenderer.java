@@ -4,10 +4,15 @@ import io.hadron.core.model.Backoff;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.QuotedText;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
@@ -15,12 +20,17 @@ import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +45,8 @@ public final class DdlRenderer {
                     "true|false|yes|no|on|off|y|n|null|nan|inf|[0-9]+e[0-9]+|0[xob].*",
                     Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
+
     private DdlRenderer() {}
 
     /** Returns the object as one YAML document, without a separator. */
@@ -42,6 +54,11 @@ public final class DdlRenderer {
         StringBuilder out = new StringBuilder();
         write(out, map(object), "");
         return out.toString();
+    }
+
+    /** Returns the document of a connector, job, account or plugin that is not stored yet. */
+    public static String yaml(QualifiedName name, Labels labels, WorkSpec spec) {
+        return yaml(new WorkInfo(ObjectMeta.created(new ObjectId(1), labels, null, 0), name, spec));
     }
 
     /**
@@ -68,6 +85,11 @@ public final class DdlRenderer {
                     document.put("spec", Map.of("quota", Map.of("partitions", partitions)));
                 }
             }
+            case WorkInfo work -> {
+                if (!work.spec().fields().isEmpty()) {
+                    document.put("spec", spec(work.spec()));
+                }
+            }
             case RoleInfo role -> document.put("spec", RoleFields.write(role.spec()));
             case IssuerInfo issuer -> document.put("spec", IssuerFields.write(issuer.spec()));
             case StreamInfo stream -> document.put("spec", spec(stream.spec()));
@@ -76,6 +98,40 @@ public final class DdlRenderer {
                     document.put("spec", spec(pipeline.spec(), ref.namespaceName()));
         }
         return document;
+    }
+
+    private static Map<String, Object> spec(WorkSpec spec) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        Map<String, Map<String, Object>> sections = new LinkedHashMap<>();
+        List<String> paths = new ArrayList<>(spec.fields().keySet());
+        paths.sort(Comparator.comparing(path -> !WorkSpec.CODE_FIELDS.contains(path)));
+        for (String path : paths) {
+            Object value = value(Objects.requireNonNull(spec.get(path)));
+            int dot = path.indexOf('.');
+            if (dot < 0) {
+                fields.put(path, value);
+            } else {
+                sections.computeIfAbsent(path.substring(0, dot), _ -> new LinkedHashMap<>())
+                        .put(path.substring(dot + 1), value);
+            }
+        }
+        fields.putAll(sections);
+        return fields;
+    }
+
+    private static Object value(String text) {
+        if (NUMBER.matcher(text).matches()) {
+            return Integer.valueOf(text);
+        }
+        return text.endsWith("\n") ? new OneLine(text) : text;
+    }
+
+    /** A text that a block would not keep exactly. */
+    private record OneLine(String text) {
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 
     private static Map<String, Object> spec(StreamSpec spec) {
@@ -220,6 +276,6 @@ public final class DdlRenderer {
         if (SAFE.matcher(text).matches() && !LOADED.matcher(text).matches()) {
             return text;
         }
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return QuotedText.of(text);
     }
 }

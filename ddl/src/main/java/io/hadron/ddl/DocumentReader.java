@@ -236,7 +236,7 @@ final class DocumentReader {
             case ISSUER ->
                     IssuerFields.read(spec)
                             .map(issuer -> new DesiredIssuer(ref.name(), labels, issuer, origin));
-            case USER, TOKEN -> Optional.empty();
+            case USER, TOKEN, CONNECTOR, JOB, ACCOUNT, PLUGIN -> Optional.empty();
         };
     }
 }

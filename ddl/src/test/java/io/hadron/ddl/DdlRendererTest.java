@@ -91,6 +91,8 @@ class DdlRendererTest {
             case NamespaceInfo namespace ->
                     new DesiredNamespace(
                             namespace.name(), labels, namespace.maxPartitions(), Origin.NONE);
+            case SchemaObject.WorkInfo work ->
+                    new DesiredObject.DesiredWork(work.name(), labels, work.spec(), Origin.NONE);
             case RoleInfo role -> new DesiredRole(role.name(), labels, role.spec(), Origin.NONE);
             case IssuerInfo issuer ->
                     new DesiredIssuer(issuer.name(), labels, issuer.spec(), Origin.NONE);

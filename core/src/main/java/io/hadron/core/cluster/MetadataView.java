@@ -16,6 +16,7 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.Collection;
 import java.util.List;
@@ -79,6 +80,9 @@ public interface MetadataView {
 
     /** All pipelines, by id. */
     Collection<PipelineInfo> pipelines();
+
+    /** All connectors, jobs, accounts and plugins, by kind and name. */
+    Collection<WorkInfo> work();
 
     /** Roles, issuers, credentials, and the security modes of the nodes. */
     AccessView access();

@@ -26,7 +26,7 @@ public final class AccessText {
         if (SECRET.matcher(name).find()) {
             throw new IllegalArgumentException("expected a name, found the secret of a token");
         }
-        return new ObjectName(name).value();
+        return ObjectName.plain(name).value();
     }
 
     /** Returns the roles of a user or token, each once. */

@@ -25,6 +25,8 @@ import java.util.List;
  * <tr><td>7</td><td>pipelines: entries 13 to 15, snapshots of version 2</td></tr>
  * <tr><td>8</td><td>metadata: roles, issuers, users, access tokens, sessions, security modes, quotas
  *     of namespaces, the time of each change; the streams of events, audit and metrics</td></tr>
+ * <tr><td>9</td><td>metadata: connectors, jobs, accounts, plugins, the streams and groups that they
+ *     own, and the rights on them</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -32,7 +34,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 8;
+    public static final int NEWEST = 9;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -51,6 +53,9 @@ public final class FeatureLevel {
     /** The first level with roles, issuers, users, access tokens, quotas and audit. */
     public static final int ACCESS = 8;
 
+    /** The first level with connectors, jobs, accounts and plugins. */
+    public static final int WORKERS = 9;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -62,7 +67,8 @@ public final class FeatureLevel {
                     "OutTable streams, key-ordered groups and delayed events can be used",
                     "pipelines and topics can be used",
                     "in pipelines a delayed event does not hold its key, events that match no trigger are counted, and ended instances beyond 1/8 of the heap are forgotten",
-                    "roles, users, tokens, issuers, quotas and the system streams can be used");
+                    "roles, users, tokens, issuers, quotas and the system streams can be used",
+                    "workers can run connectors, jobs and plugins");
 
     private FeatureLevel() {}
 

@@ -13,7 +13,11 @@ public enum Kind {
     USER("User", false),
     TOKEN("Token", false),
     ROLE("Role", true),
-    ISSUER("Issuer", true);
+    ISSUER("Issuer", true),
+    CONNECTOR("Connector", true),
+    JOB("Job", true),
+    ACCOUNT("Account", true),
+    PLUGIN("Plugin", true);
 
     private final String text;
     private final boolean available;
@@ -47,8 +51,13 @@ public enum Kind {
     public boolean isAccess() {
         return switch (this) {
             case USER, TOKEN, ROLE, ISSUER -> true;
-            case NAMESPACE, STREAM, GROUP, PIPELINE -> false;
+            case NAMESPACE, STREAM, GROUP, PIPELINE, CONNECTOR, JOB, ACCOUNT, PLUGIN -> false;
         };
+    }
+
+    /** Returns true for the kinds that workers read. They share {@link WorkSpec}. */
+    public boolean isWork() {
+        return this == CONNECTOR || this == JOB || this == ACCOUNT || this == PLUGIN;
     }
 
     /** Returns true if objects of this kind lie inside a namespace. */

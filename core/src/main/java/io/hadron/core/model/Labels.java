@@ -38,7 +38,7 @@ public record Labels(SortedMap<String, String> values) {
     }
 
     /** Uses fixed ranges because the character tables of the JDK change between versions. */
-    private static boolean isAllowed(int c) {
+    static boolean isAllowed(int c) {
         boolean control = c < ' ' || (c >= 0x7f && c < 0xa0);
         boolean direction = (c >= 0x200b && c <= 0x200f) || (c >= 0x2066 && c <= 0x2069);
         boolean line = c >= 0x2028 && c <= 0x202e;

@@ -95,7 +95,7 @@ public final class Names {
         return c > ' ' && c < 127 ? "'" + c + "'" : escaped(c);
     }
 
-    private static String escaped(char c) {
+    static String escaped(char c) {
         String hex = Integer.toHexString(c);
         return "\\u" + "0".repeat(4 - hex.length()) + hex;
     }

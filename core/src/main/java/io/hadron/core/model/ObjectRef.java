@@ -23,10 +23,11 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
             if (!namespace.isEmpty()) {
                 throw new IllegalArgumentException("the kind " + kind + " has no namespace");
             }
-            name = new ObjectName(name).value();
+            name = ObjectName.plain(name).value();
         } else {
             namespace = new NamespaceName(namespace).value();
-            name = new ObjectName(name).value();
+            boolean ownable = kind == Kind.STREAM || kind == Kind.GROUP;
+            name = (ownable ? new ObjectName(name) : ObjectName.plain(name)).value();
         }
     }
 

@@ -45,7 +45,7 @@ public enum ProblemCode {
     RECOVERY_NOT_POSSIBLE(
             "No forced recovery: a majority is left, or the chosen node has no copy."),
     UNKNOWN_ROLE("The role exists neither in the cluster nor in the change set."),
-    ALREADY_EXISTS("A user or token of this name exists already."),
+    ALREADY_EXISTS("A user, token or job of this name exists already."),
     WEAKER_SECURITY("The cluster admits only nodes in the security mode required.");
 
     private final String meaning;

@@ -65,6 +65,19 @@ public sealed interface SchemaObject {
         }
     }
 
+    /** A connector, job, account or plugin. */
+    record WorkInfo(ObjectMeta meta, QualifiedName name, WorkSpec spec) implements SchemaObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(spec.kind(), name);
+        }
+
+        public QualifiedName owned(Owned part) {
+            return name.sibling(
+                    new ObjectName(part.nameFor(spec.kind(), name.name().value(), id().value())));
+        }
+    }
+
     record RoleInfo(ObjectMeta meta, String name, RoleSpec spec) implements SchemaObject {
         @Override
         public ObjectRef ref() {

@@ -12,7 +12,7 @@ public record SessionOwner(Kind kind, String name, long id, long revision, Strin
         if (kind != Kind.USER && kind != Kind.TOKEN && kind != Kind.ISSUER) {
             throw new IllegalArgumentException("the kind " + kind + " has no sessions");
         }
-        name = new ObjectName(name).value();
+        name = ObjectName.plain(name).value();
         Range.check("length of a subject", subject.length(), 0, AccessText.MAX_TEXT);
     }
 

@@ -29,6 +29,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
+import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
@@ -253,6 +254,7 @@ public final class CommandCodec {
                     out.setMaxPartitions(quota);
                 }
             }
+            case DesiredWork work -> out.setWork(ValueCodec.encode(work.spec()));
             case DesiredRole role -> out.setRole(AccessSpecCodec.encode(role.spec()));
             case DesiredIssuer issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
             case DesiredStream stream -> out.setStream(SpecCodec.encode(stream.wish()));
@@ -286,6 +288,12 @@ public final class CommandCodec {
                             ref.qualified(),
                             labels,
                             SpecCodec.decodePipeline(object.getPipeline()),
+                            origin);
+            case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
+                    new DesiredWork(
+                            ref.qualified(),
+                            labels,
+                            ValueCodec.decode(ref.kind(), object.getWork()),
                             origin);
             case ROLE ->
                     new DesiredRole(

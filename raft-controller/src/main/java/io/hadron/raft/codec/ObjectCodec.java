@@ -12,6 +12,7 @@ import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.wire.CrcObject;
 
@@ -40,6 +41,7 @@ final class ObjectCodec {
                     out.setMaxPartitions(quota);
                 }
             }
+            case WorkInfo work -> out.setWork(ValueCodec.encode(work.spec()));
             case RoleInfo role -> out.setRole(AccessSpecCodec.encode(role.spec()));
             case IssuerInfo issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
             case StreamInfo stream -> out.setStream(SpecCodec.encode(StreamWish.of(stream.spec())));
@@ -82,6 +84,9 @@ final class ObjectCodec {
                             ref.qualified(),
                             new ObjectId(object.getStreamId()),
                             SpecCodec.decodePipeline(object.getPipeline()));
+            case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
+                    new WorkInfo(
+                            meta, ref.qualified(), ValueCodec.decode(ref.kind(), object.getWork()));
             case ROLE -> new RoleInfo(meta, ref.name(), AccessSpecCodec.decode(object.getRole()));
             case ISSUER ->
                     new IssuerInfo(meta, ref.name(), AccessSpecCodec.decode(object.getIssuer()));

@@ -9,6 +9,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Tombstone.Purge;
+import io.hadron.core.model.WorkSpec;
 import io.hadron.proto.wire.CrcGroupTerm;
 import io.hadron.proto.wire.CrcKind;
 import io.hadron.proto.wire.CrcLabel;
@@ -16,6 +17,7 @@ import io.hadron.proto.wire.CrcManaged;
 import io.hadron.proto.wire.CrcPurge;
 import io.hadron.proto.wire.CrcRef;
 import io.hadron.proto.wire.CrcUuid;
+import io.hadron.proto.wire.CrcWorkSpec;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -46,6 +48,10 @@ final class ValueCodec {
                     case ISSUER -> CrcKind.CRC_ISSUER;
                     case USER -> CrcKind.CRC_USER;
                     case TOKEN -> CrcKind.CRC_TOKEN;
+                    case CONNECTOR -> CrcKind.CRC_CONNECTOR;
+                    case JOB -> CrcKind.CRC_JOB;
+                    case ACCOUNT -> CrcKind.CRC_ACCOUNT;
+                    case PLUGIN -> CrcKind.CRC_PLUGIN;
                 };
         return CrcRef.newBuilder()
                 .setKind(kind)
@@ -65,6 +71,10 @@ final class ValueCodec {
                     case CRC_ISSUER -> Kind.ISSUER;
                     case CRC_USER -> Kind.USER;
                     case CRC_TOKEN -> Kind.TOKEN;
+                    case CRC_CONNECTOR -> Kind.CONNECTOR;
+                    case CRC_JOB -> Kind.JOB;
+                    case CRC_ACCOUNT -> Kind.ACCOUNT;
+                    case CRC_PLUGIN -> Kind.PLUGIN;
                     case CRC_KIND_MISSING, UNRECOGNIZED -> throw unknown("kind", ref);
                 };
         return new ObjectRef(kind, ref.getNamespace(), ref.getName());
@@ -87,6 +97,20 @@ final class ValueCodec {
         TreeMap<String, String> values = new TreeMap<>();
         labels.forEach(label -> values.put(label.getKey(), label.getValue()));
         return new Labels(values);
+    }
+
+    static CrcWorkSpec encode(WorkSpec spec) {
+        CrcWorkSpec.Builder out = CrcWorkSpec.newBuilder();
+        spec.fields()
+                .forEach((path, value) ->
+                        out.addFields(CrcLabel.newBuilder().setKey(path).setValue(value)));
+        return out.build();
+    }
+
+    static WorkSpec decode(Kind kind, CrcWorkSpec spec) {
+        TreeMap<String, String> fields = new TreeMap<>();
+        spec.getFieldsList().forEach(field -> fields.put(field.getKey(), field.getValue()));
+        return new WorkSpec(kind, fields);
     }
 
     static CrcManaged encode(Managed managed) {

@@ -91,6 +91,7 @@ record Backlogs(
             case SchemaObject.StreamInfo _,
                     SchemaObject.NamespaceInfo _,
                     SchemaObject.RoleInfo _,
+                    SchemaObject.WorkInfo _,
                     SchemaObject.IssuerInfo _ ->
                     object.id();
         };

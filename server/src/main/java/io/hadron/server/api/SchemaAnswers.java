@@ -17,6 +17,7 @@ import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
@@ -217,6 +218,8 @@ final class SchemaAnswers {
         all.addAll(view.streams());
         all.addAll(view.groups());
         all.addAll(view.pipelines());
+        all.addAll(view.work());
+        List<String> kinds = List.of(request.getKind().split(",", Kind.values().length));
         // Only on request: released programs expect every other kind to have a namespace.
         if (!request.getKind().isEmpty()) {
             all.addAll(view.access().roles());
@@ -226,11 +229,12 @@ final class SchemaAnswers {
             ObjectRef ref = object.ref();
             String namespace = ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace();
             boolean hidden =
-                    namespace.equals(NamespaceName.SYSTEM.value())
-                            && request.getNamespace().isEmpty();
+                    (namespace.equals(NamespaceName.SYSTEM.value())
+                                    && request.getNamespace().isEmpty())
+                            || (request.getName().isEmpty() && Owned.isOwned(ref.name()));
             // The right comes first, or the time would tell whether a hidden name exists.
             if (!hidden
-                    && matches(request.getKind(), ref.kind().text())
+                    && (request.getKind().isEmpty() || kinds.contains(ref.kind().text()))
                     && guard.shows(object)
                     && (ref.kind().isAccess() || matches(request.getNamespace(), namespace))
                     && matches(request.getName(), ref.name())) {
@@ -254,6 +258,7 @@ final class SchemaAnswers {
             case SchemaObject.NamespaceInfo _,
                     SchemaObject.RoleInfo _,
                     SchemaObject.IssuerInfo _,
+                    SchemaObject.WorkInfo _,
                     SchemaObject.PipelineInfo _ -> {}
             case SchemaObject.StreamInfo stream -> response.addAllPartitions(partitions.of(stream));
             case SchemaObject.GroupInfo group -> response.setGroup(groups.info(group));
@@ -268,6 +273,10 @@ final class SchemaAnswers {
                 .setId(BuiltInRoles.contains(object.ref()) ? 0 : object.id().value())
                 .setRevision(object.meta().revision())
                 .setYaml(DdlRenderer.yaml(object))
+                .setJson(
+                        object.ref().kind().isWork()
+                                ? "{\"createdMs\":" + object.meta().createdMs() + "}"
+                                : "")
                 .setBranch(managed == null ? "" : managed.branch())
                 .setBranchRevision(managed == null ? 0 : managed.revision())
                 .build();

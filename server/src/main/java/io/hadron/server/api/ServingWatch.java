@@ -1,6 +1,7 @@
 package io.hadron.server.api;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.OwnedObjects;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
@@ -70,6 +71,8 @@ public final class ServingWatch {
         SchemaObject object = view.object(ref);
         return switch (object) {
             case null -> true;
+            case SchemaObject.WorkInfo work ->
+                    OwnedObjects.refs(work).stream().allMatch(this::serves);
             case SchemaObject.NamespaceInfo _, SchemaObject.RoleInfo _, SchemaObject.IssuerInfo _ ->
                     true;
             case SchemaObject.StreamInfo stream ->

@@ -14,6 +14,7 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.WorkSpec;
 import org.jspecify.annotations.Nullable;
 
 /** A document: the wanted state of an object. */
@@ -96,6 +97,19 @@ public sealed interface DesiredObject {
         @Override
         public DesiredPipeline withOrigin(Origin other) {
             return new DesiredPipeline(name, labels, spec, other);
+        }
+    }
+
+    record DesiredWork(QualifiedName name, Labels labels, WorkSpec spec, Origin origin)
+            implements DesiredObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(spec.kind(), name);
+        }
+
+        @Override
+        public DesiredWork withOrigin(Origin other) {
+            return new DesiredWork(name, labels, spec, other);
         }
     }
 

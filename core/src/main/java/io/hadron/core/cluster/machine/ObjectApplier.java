@@ -4,9 +4,12 @@ import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.planner.OwnedObjects;
 import io.hadron.core.cluster.planner.Ownership;
 import io.hadron.core.cluster.planner.PlannedChange;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.cluster.planner.Target;
+import io.hadron.core.cluster.planner.WorkChanges;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
@@ -16,6 +19,7 @@ import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
@@ -24,8 +28,11 @@ import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StreamSpec;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Applies planned changes, one object at a time. */
@@ -34,6 +41,7 @@ final class ObjectApplier {
     private final PartitionApplier partitions;
     private final ChangeSet.Options options;
     private final long timeMs;
+    private final int ownedReplicas;
 
     ObjectApplier(
             MetadataState before, MetadataEditor editor, ChangeSet.Options options, long timeMs) {
@@ -41,6 +49,7 @@ final class ObjectApplier {
         this.partitions = new PartitionApplier(before, editor, timeMs);
         this.options = options;
         this.timeMs = timeMs;
+        this.ownedReplicas = SystemStreams.possible(before);
     }
 
     /**
@@ -64,11 +73,17 @@ final class ObjectApplier {
         }
         SchemaObject object =
                 switch (change.action()) {
-                    case CREATE -> create(change.ref(), target);
+                    case CREATE -> create(change.ref(), target, options.managed());
                     case CHANGE -> change(existing(change.ref()), target);
                     case REPLACE -> {
-                        remove(existing(change.ref()));
-                        yield create(change.ref(), target);
+                        SchemaObject old = existing(change.ref());
+                        remove(old);
+                        yield create(
+                                change.ref(),
+                                target,
+                                WorkChanges.isReset(old, target, options)
+                                        ? old.meta().managed()
+                                        : options.managed());
                     }
                     case NONE -> keep(existing(change.ref()));
                     case DELETE -> throw new IllegalArgumentException("not an upsert: " + change);
@@ -77,10 +92,9 @@ final class ObjectApplier {
                 change.ref(), change.action(), object.id().value(), object.meta().revision());
     }
 
-    private SchemaObject create(ObjectRef ref, Target target) {
+    private SchemaObject create(ObjectRef ref, Target target, @Nullable Managed managed) {
         ObjectMeta meta =
-                ObjectMeta.created(
-                        editor.nextObjectId(), target.labels(), options.managed(), timeMs);
+                ObjectMeta.created(editor.nextObjectId(), target.labels(), managed, timeMs);
         return switch (target) {
             case Target.NamespaceTarget namespace ->
                     createNamespace(
@@ -90,11 +104,48 @@ final class ObjectApplier {
                     createStream(new StreamInfo(meta, ref.qualified(), spec));
             case Target.GroupTarget(Labels labels, GroupSpec spec) -> createGroup(ref, meta, spec);
             case Target.PipelineTarget wanted -> createPipeline(ref, meta, wanted.spec());
+            case Target.WorkTarget wanted -> {
+                WorkInfo work = new WorkInfo(meta, ref.qualified(), wanted.spec());
+                editor.put(work);
+                upsertOwned(work);
+                yield work;
+            }
             case Target.RoleTarget wanted ->
                     createAccess(new RoleInfo(meta, ref.name(), wanted.spec()));
             case Target.IssuerTarget wanted ->
                     createAccess(new IssuerInfo(meta, ref.name(), wanted.spec()));
         };
+    }
+
+    private void upsertOwned(WorkInfo owner) {
+        OwnedObjects.of(owner, ownedReplicas)
+                .forEach((ref, target) -> {
+                    SchemaObject now = editor.object(ref);
+                    if (now == null) {
+                        create(ref, target, null);
+                        return;
+                    }
+                    // The replicas of an existing stream follow the cluster on their own.
+                    Target next =
+                            now instanceof StreamInfo stream
+                                            && target instanceof Target.StreamTarget wanted
+                                    ? new Target.StreamTarget(
+                                            Labels.NONE,
+                                            wanted.spec().withReplicas(stream.spec().replicas()))
+                                    : target;
+                    if (!changed(now, now.meta(), next).equals(now)) {
+                        change(now, next);
+                    }
+                });
+    }
+
+    /** Removes the groups before their streams. */
+    private void removeOwned(WorkInfo owner, Set<ObjectRef> kept) {
+        for (ObjectRef ref : List.copyOf(OwnedObjects.refs(owner)).reversed()) {
+            if (!kept.contains(ref)) {
+                remove(existing(ref));
+            }
+        }
     }
 
     private SchemaObject createAccess(SchemaObject object) {
@@ -141,7 +192,8 @@ final class ObjectApplier {
     }
 
     private SchemaObject change(SchemaObject now, Target target) {
-        Managed owner = Ownership.next(now.meta(), true, options);
+        Managed owner =
+                Owned.isOwned(now.ref().name()) ? null : Ownership.next(now.meta(), true, options);
         ObjectMeta meta = now.meta().changed(target.labels(), owner, timeMs);
         SchemaObject next = changed(now, meta, target);
         editor.put(next);
@@ -151,6 +203,10 @@ final class ObjectApplier {
             case StreamInfo stream -> editor.emit(new MetadataEvent.StreamChanged(stream));
             case GroupInfo group -> editor.emit(new MetadataEvent.GroupChanged(group));
             case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));
+            case WorkInfo work -> {
+                removeOwned((WorkInfo) now, OwnedObjects.refs(work));
+                upsertOwned(work);
+            }
             case RoleInfo role -> {
                 if (!role.spec().equals(((RoleInfo) now).spec())) {
                     editor.rightsChanged();
@@ -179,6 +235,8 @@ final class ObjectApplier {
                     new GroupInfo(meta, group.name(), group.streamId(), to.spec());
             case PipelineInfo pipeline when target instanceof Target.PipelineTarget to ->
                     new PipelineInfo(meta, pipeline.name(), pipeline.streamId(), to.spec());
+            case WorkInfo work when target instanceof Target.WorkTarget to ->
+                    new WorkInfo(meta, work.name(), to.spec());
             case RoleInfo role when target instanceof Target.RoleTarget to ->
                     new RoleInfo(meta, role.name(), to.spec());
             case IssuerInfo issuer when target instanceof Target.IssuerTarget to ->
@@ -187,6 +245,7 @@ final class ObjectApplier {
                     StreamInfo _,
                     GroupInfo _,
                     PipelineInfo _,
+                    WorkInfo _,
                     RoleInfo _,
                     IssuerInfo _ ->
                     throw new IllegalArgumentException(now + ": " + target);
@@ -204,6 +263,7 @@ final class ObjectApplier {
                 switch (now) {
                     case NamespaceInfo namespace ->
                             new NamespaceInfo(meta, namespace.name(), namespace.maxPartitions());
+                    case WorkInfo work -> new WorkInfo(meta, work.name(), work.spec());
                     case RoleInfo role -> new RoleInfo(meta, role.name(), role.spec());
                     case IssuerInfo issuer -> new IssuerInfo(meta, issuer.name(), issuer.spec());
                     case StreamInfo stream -> new StreamInfo(meta, stream.name(), stream.spec());
@@ -220,8 +280,14 @@ final class ObjectApplier {
     private void remove(SchemaObject object) {
         editor.remove(new StateEntry.ObjectEntry(object));
         switch (object) {
-            case NamespaceInfo namespace ->
-                    editor.emit(new MetadataEvent.NamespaceDeleted(namespace));
+            case NamespaceInfo namespace -> {
+                StreamInfo reports = editor.stream(OwnedObjects.reports(namespace.name()));
+                if (reports != null) {
+                    remove(reports);
+                }
+                editor.emit(new MetadataEvent.NamespaceDeleted(namespace));
+            }
+            case WorkInfo work -> removeOwned(work, Set.of());
             case StreamInfo stream -> partitions.remove(stream);
             case GroupInfo group -> partitions.remove(group);
             case RoleInfo _ -> editor.rightsChanged();

@@ -17,6 +17,7 @@ import io.hadron.core.model.SchemaObject.IssuerInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ public final class Consequences {
 
     private void removal(PlannedChange change, SchemaObject now) {
         switch (now) {
-            case SchemaObject.NamespaceInfo _, RoleInfo _ -> {}
+            case SchemaObject.NamespaceInfo _, RoleInfo _, WorkInfo _ -> {}
             case IssuerInfo _ -> warn(now, "its sessions end, and its signed tokens are refused");
             case StreamInfo stream -> streamRemoval(change, stream);
             case GroupInfo _ -> {

@@ -10,6 +10,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
+import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.Placement;
@@ -17,10 +18,12 @@ import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -31,8 +34,10 @@ import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
+import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -65,6 +70,7 @@ final class ObjectPlanner {
                     case DesiredStream stream -> streamTarget(stream, (StreamInfo) now);
                     case DesiredGroup group -> groupTarget(group);
                     case DesiredPipeline pipeline -> pipelineTarget(pipeline);
+                    case DesiredWork work -> workTarget(work, (WorkInfo) now);
                     case DesiredRole role -> {
                         requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
                         yield new Target.RoleTarget(role.labels(), role.spec());
@@ -88,6 +94,15 @@ final class ObjectPlanner {
                             + (ref.kind().isAccess()
                                     ? " " + ref.kind().text().toLowerCase(Locale.ROOT) + "s"
                                     : ""));
+            return Optional.empty();
+        }
+        ObjectRef owner = Owned.owner(ref.namespace(), ref.name());
+        if (owner != null) {
+            problem(
+                    ProblemCode.PROTECTED,
+                    Place.NONE,
+                    ref + " belongs to " + owner,
+                    "it is deleted with its owner");
             return Optional.empty();
         }
         if (ref.equals(ObjectRef.namespace(NamespaceName.DEFAULT))) {
@@ -134,6 +149,8 @@ final class ObjectPlanner {
     private static boolean needsReplacing(SchemaObject now, Target target) {
         return switch (target) {
             case Target.NamespaceTarget _, Target.RoleTarget _, Target.IssuerTarget _ -> false;
+            case Target.WorkTarget wanted ->
+                    WorkChanges.startsAfresh(((WorkInfo) now).spec(), wanted.spec());
             case Target.StreamTarget wanted ->
                     idKind(((StreamInfo) now).spec()) != idKind(wanted.spec());
             case Target.GroupTarget wanted ->
@@ -149,7 +166,7 @@ final class ObjectPlanner {
 
     private void checkChange(SchemaObject now, PlannedChange change) {
         Problem refusal = Ownership.refusal(change.ref(), now.meta(), change.place(), options);
-        if (refusal != null) {
+        if (refusal != null && !WorkChanges.isReset(now, change.target(), options)) {
             problems.add(refusal);
         }
         if (!change.losses().isEmpty() && !options.allowDataLoss().contains(change.ref())) {
@@ -256,6 +273,22 @@ final class ObjectPlanner {
         return new Target.GroupTarget(wish.labels(), spec);
     }
 
+    private Target workTarget(DesiredWork wish, @Nullable WorkInfo now) {
+        requireLevel(wish, "kind", "this kind", FeatureLevel.WORKERS);
+        WorkSpec spec = WorkChanges.resolve(state, wish, now);
+        if (now != null && spec.kind() == Kind.JOB && !spec.equals(now.spec())) {
+            problem(
+                    ProblemCode.ALREADY_EXISTS,
+                    wish.origin().of("metadata.name"),
+                    wish.ref() + " exists, and a job cannot be changed",
+                    "choose another name, or first: hadron delete "
+                            + wish.ref()
+                            + " --allow-data-loss");
+            return SpecFields.target(now);
+        }
+        return new Target.WorkTarget(wish.labels(), spec);
+    }
+
     private Target pipelineTarget(DesiredPipeline wish) {
         requireLevel(wish, "kind", "a pipeline", FeatureLevel.PIPELINES);
         problems.addAll(StageRules.problems(wish));
@@ -286,6 +319,7 @@ final class ObjectPlanner {
             case StreamInfo stream -> List.of("all records of the stream are lost");
             case GroupInfo group ->
                     List.of("the group's progress on " + group.spec().stream() + " is lost");
+            case WorkInfo work -> WorkChanges.lossOfDeletion(work.spec());
             case PipelineInfo _ ->
                     List.of("the pipeline's open instances and its history are lost");
         };

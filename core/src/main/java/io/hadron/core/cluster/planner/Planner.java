@@ -4,6 +4,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -11,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Compares a change set with a state, and finds all problems, not only the first. The machine uses
@@ -110,7 +113,14 @@ public final class Planner {
         TreeMap<ObjectRef, Boolean> seen = new TreeMap<>();
         changes.objects().forEach(object -> seen.put(object.ref(), false));
         ObjectPlanner planner = new ObjectPlanner(state, changes.options(), problems);
+        Set<ObjectRef> deletes = new TreeSet<>(changes.deletes());
         for (ObjectRef ref : changes.deletes()) {
+            // An owned name holds the owner's id, so naming both deletes the owner only if it has
+            // that id.
+            ObjectRef owner = Owned.owner(ref.namespace(), ref.name());
+            if (owner != null && deletes.contains(owner) && state.object(ref) != null) {
+                continue;
+            }
             Boolean deleted = seen.putIfAbsent(ref, true);
             if (deleted == null) {
                 planner.planDelete(ref).ifPresent(planned::add);

@@ -7,6 +7,7 @@ import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -142,7 +143,7 @@ final class Relations {
         switch (ref.kind()) {
             case NAMESPACE -> checkNamespaceEmpty(ref);
             case STREAM -> checkStreamUnused(ref);
-            case GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER -> {}
+            case GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER, CONNECTOR, JOB, ACCOUNT, PLUGIN -> {}
         }
     }
 
@@ -170,13 +171,14 @@ final class Relations {
             state.streams().forEach(stream -> noteLeft(left, stream.ref()));
             state.groups().forEach(group -> noteLeft(left, group.ref()));
             state.pipelines().forEach(pipeline -> noteLeft(left, pipeline.ref()));
+            state.work().forEach(work -> noteLeft(left, work.ref()));
             leftInNamespace = left;
         }
         return leftInNamespace;
     }
 
     private void noteLeft(SortedMap<NamespaceName, ObjectRef> left, ObjectRef ref) {
-        if (exists(ref)) {
+        if (exists(ref) && !Owned.isOwned(ref.name())) {
             left.putIfAbsent(ref.namespaceName(), ref);
         }
     }

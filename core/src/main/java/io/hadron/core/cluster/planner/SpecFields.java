@@ -9,11 +9,13 @@ import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QuotedText;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,6 +36,7 @@ final class SpecFields {
             case Target.StreamTarget(Labels labels, StreamSpec spec) -> stream(labels, spec);
             case Target.GroupTarget(Labels labels, GroupSpec spec) -> group(labels, spec);
             case Target.PipelineTarget(Labels labels, PipelineSpec spec) -> pipeline(labels, spec);
+            case Target.WorkTarget(Labels labels, WorkSpec spec) -> work(labels, spec);
             case Target.RoleTarget(Labels labels, RoleSpec spec) -> role(labels, spec);
             case Target.IssuerTarget(Labels labels, IssuerSpec spec) -> issuer(labels, spec);
         };
@@ -52,6 +55,7 @@ final class SpecFields {
             case SchemaObject.GroupInfo group -> new Target.GroupTarget(labels, group.spec());
             case SchemaObject.PipelineInfo pipeline ->
                     new Target.PipelineTarget(labels, pipeline.spec());
+            case SchemaObject.WorkInfo work -> new Target.WorkTarget(labels, work.spec());
             case SchemaObject.RoleInfo role -> new Target.RoleTarget(labels, role.spec());
             case SchemaObject.IssuerInfo issuer -> new Target.IssuerTarget(labels, issuer.spec());
         };
@@ -74,6 +78,17 @@ final class SpecFields {
     private static Map<String, String> labels(Labels labels) {
         Map<String, String> fields = new LinkedHashMap<>();
         labels.values().forEach((key, value) -> fields.put("metadata.labels." + key, value));
+        return fields;
+    }
+
+    private static Map<String, String> work(Labels labels, WorkSpec spec) {
+        Map<String, String> fields = labels(labels);
+        spec.fields()
+                .forEach((path, value) -> {
+                    String quoted = QuotedText.of(value);
+                    boolean plain = !value.isEmpty() && quoted.length() == value.length() + 2;
+                    fields.put("spec." + path, plain ? value : quoted);
+                });
         return fields;
     }
 

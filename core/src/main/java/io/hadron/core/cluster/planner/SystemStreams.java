@@ -128,7 +128,8 @@ public final class SystemStreams {
         return found;
     }
 
-    static int possible(MetadataView view) {
+    /** The replicas of a new stream that follows the size of the cluster. */
+    public static int possible(MetadataView view) {
         return Math.clamp(Placement.usable(view), 1, REPLICAS);
     }
 

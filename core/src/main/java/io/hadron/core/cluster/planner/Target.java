@@ -6,6 +6,7 @@ import io.hadron.core.model.Labels;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
 import org.jspecify.annotations.Nullable;
 
 /** The complete spec of an object, with all defaults. */
@@ -19,6 +20,8 @@ public sealed interface Target {
     record GroupTarget(Labels labels, GroupSpec spec) implements Target {}
 
     record PipelineTarget(Labels labels, PipelineSpec spec) implements Target {}
+
+    record WorkTarget(Labels labels, WorkSpec spec) implements Target {}
 
     record RoleTarget(Labels labels, RoleSpec spec) implements Target {}
 

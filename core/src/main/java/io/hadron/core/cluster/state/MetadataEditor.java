@@ -115,6 +115,7 @@ public final class MetadataEditor {
             case STREAM -> tables.streamNames.get(ref.qualified());
             case GROUP -> tables.groupNames.get(ref.qualified());
             case PIPELINE -> tables.pipelineNames.get(ref.qualified());
+            case CONNECTOR, JOB, ACCOUNT, PLUGIN -> tables.work.get(ref);
             case ROLE -> tables.access.role(ref.name());
             case ISSUER -> tables.access.issuer(ref.name());
             case USER, TOKEN -> null;

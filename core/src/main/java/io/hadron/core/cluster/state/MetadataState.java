@@ -21,6 +21,7 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -111,6 +112,7 @@ public final class MetadataState implements MetadataView {
         tables.streams.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.groups.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.pipelines.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
+        tables.work.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.controlGroups
                 .values()
                 .forEach(group -> all.add(new StateEntry.ControlGroupEntry(group)));
@@ -231,6 +233,11 @@ public final class MetadataState implements MetadataView {
     }
 
     @Override
+    public Collection<WorkInfo> work() {
+        return tables.work.values();
+    }
+
+    @Override
     public AccessState access() {
         return tables.access;
     }
@@ -247,6 +254,7 @@ public final class MetadataState implements MetadataView {
             case STREAM -> stream(ref.qualified());
             case GROUP -> group(ref.qualified());
             case PIPELINE -> pipeline(ref.qualified());
+            case CONNECTOR, JOB, ACCOUNT, PLUGIN -> tables.work.get(ref);
             case ROLE -> tables.access.role(ref.name());
             case ISSUER -> tables.access.issuer(ref.name());
             case USER, TOKEN -> null;

@@ -11,6 +11,7 @@ import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
@@ -19,6 +20,7 @@ import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Tombstone;
 import java.util.Comparator;
 
@@ -34,6 +36,7 @@ final class Tables {
     SortedTree<ObjectId, StreamInfo> streams = SortedTree.empty();
     SortedTree<ObjectId, GroupInfo> groups = SortedTree.empty();
     SortedTree<ObjectId, PipelineInfo> pipelines = SortedTree.empty();
+    SortedTree<ObjectRef, WorkInfo> work = SortedTree.empty();
     SortedTree<ControlGroupId, ControlGroup> controlGroups = SortedTree.empty();
     SortedTree<ObjectId, Tombstone> tombstones = SortedTree.empty();
     SortedTree<Long, CompletedRequest> requests = SortedTree.empty();
@@ -70,6 +73,7 @@ final class Tables {
         streamNames = from.streamNames;
         groupNames = from.groupNames;
         pipelines = from.pipelines;
+        work = from.work;
         pipelineNames = from.pipelineNames;
         streamGroups = from.streamGroups;
         partitions = from.partitions;
@@ -153,6 +157,7 @@ final class Tables {
                 pipelines = pipelines.upsert(pipeline.id(), pipeline);
                 pipelineNames = pipelineNames.upsert(pipeline.name(), pipeline);
             }
+            case WorkInfo info -> work = work.upsert(info.ref(), info);
             case RoleInfo role -> access.put(role);
             case IssuerInfo issuer -> access.put(issuer);
         }
@@ -174,6 +179,7 @@ final class Tables {
                 pipelines = pipelines.remove(pipeline.id());
                 pipelineNames = pipelineNames.remove(pipeline.name());
             }
+            case WorkInfo info -> work = work.remove(info.ref());
             case RoleInfo role -> access.remove(role);
             case IssuerInfo issuer -> access.remove(issuer);
         }

@@ -109,7 +109,7 @@ final class CompiledRole {
                                     || has(Verb.CONSUME, named)
                                     || inputs().contains(named);
                     case PIPELINE -> matches(pipelines, named.namespace(), named.name());
-                    case GROUP, ROLE, ISSUER, USER, TOKEN -> false;
+                    case GROUP, ROLE, ISSUER, USER, TOKEN, CONNECTOR, JOB, ACCOUNT, PLUGIN -> false;
                 };
     }
 

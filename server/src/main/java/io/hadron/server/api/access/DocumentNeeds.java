@@ -34,6 +34,8 @@ final class DocumentNeeds {
                 needs.add(change);
                 add(needs, pipeline.name(), pipeline.spec());
             }
+            case DesiredObject.DesiredWork work ->
+                    needs.add(Needs.change(ObjectRef.namespace(work.name().namespace())));
             case DesiredObject.DesiredNamespace _,
                     DesiredObject.DesiredStream _,
                     DesiredObject.DesiredRole _,
@@ -58,6 +60,7 @@ final class DocumentNeeds {
             case SchemaObject.NamespaceInfo _,
                     SchemaObject.StreamInfo _,
                     SchemaObject.RoleInfo _,
+                    SchemaObject.WorkInfo _,
                     SchemaObject.IssuerInfo _ -> {}
         }
         return new Needs.All(needs);

@@ -113,7 +113,8 @@ final class Refusals {
                     case GROUP -> "groups, with consume on its stream, to join; manage to change";
                     case PIPELINE ->
                             "stages: [\"" + safe(named.name()) + "/*\"] to work, manage to change";
-                    case NAMESPACE, ROLE, ISSUER, USER, TOKEN -> "";
+                    case NAMESPACE, ROLE, ISSUER, USER, TOKEN, CONNECTOR, JOB, ACCOUNT, PLUGIN ->
+                            "";
                 };
         return jobs.isEmpty() ? "" : " (instead of view: " + jobs + ")";
     }

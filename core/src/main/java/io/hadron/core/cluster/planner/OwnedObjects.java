@@ -1,0 +1,144 @@
+package io.hadron.core.cluster.planner;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.model.Backoff;
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.GroupSpec.DeliveryPolicy;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OpenTransactions;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.Owned;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.Retention;
+import io.hadron.core.model.SchemaObject.WorkInfo;
+import io.hadron.core.model.StartPosition;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.StreamType;
+import io.hadron.core.model.WorkSpec;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The specs of {@link Owned} streams and groups. The machine creates them, so a change here needs a
+ * new feature level.
+ */
+public final class OwnedObjects {
+    private static final Duration FOREVER = Duration.ofDays(36_500);
+    private static final Duration LEASE = Duration.ofSeconds(10);
+    private static final Duration RATE_LEASE = Duration.ofSeconds(2);
+    private static final Backoff TAKEOVER =
+            new Backoff(Duration.ofMillis(10), Duration.ofMillis(200));
+    private static final int SINK_IN_FLIGHT = 100_000;
+    private static final Retention REPORTS =
+            new Retention(Duration.ofMinutes(10), DataSize.ofMib(256));
+
+    private OwnedObjects() {}
+
+    /** Returns the streams of an owner, then its groups. */
+    public static SortedMap<ObjectRef, Target> of(WorkInfo owner, int replicas) {
+        SortedMap<ObjectRef, Target> owned = new TreeMap<>();
+        for (Owned part : Owned.values()) {
+            if (!part.belongsTo(owner.spec())) {
+                continue;
+            }
+            if (part != Owned.INPUT) {
+                owned.put(
+                        ObjectRef.stream(owner.owned(part)),
+                        new Target.StreamTarget(Labels.NONE, stream(part, owner.spec(), replicas)));
+            }
+            if (part == Owned.INPUT || part == Owned.TASKS || part == Owned.RATE) {
+                owned.put(
+                        ObjectRef.group(owner.owned(part)),
+                        new Target.GroupTarget(Labels.NONE, group(part, owner)));
+            }
+        }
+        return owned;
+    }
+
+    public static Set<ObjectRef> refs(WorkInfo owner) {
+        return of(owner, 1).keySet();
+    }
+
+    static long partitions(WorkSpec spec) {
+        return Arrays.stream(Owned.values())
+                .filter(part -> part != Owned.INPUT && part.belongsTo(spec))
+                .count();
+    }
+
+    /** The name of the stream of the workers' reports. */
+    public static QualifiedName reports(NamespaceName namespace) {
+        return new QualifiedName(namespace, new ObjectName(Owned.REPORTS));
+    }
+
+    /** Returns the change that creates the stream of the workers' reports. */
+    public static ChangeSet reportsCreation(MetadataView view, NamespaceName namespace) {
+        return ChangeSet.apply(
+                "",
+                List.of(
+                        SystemStreams.stream(
+                                reports(namespace), 1, SystemStreams.possible(view), REPORTS)),
+                ChangeSet.Options.NONE);
+    }
+
+    private static StreamSpec stream(Owned part, WorkSpec spec, int replicas) {
+        Dedupe ids =
+                switch (part) {
+                    // A full table forgets ids, and their files would be read again. The workers
+                    // stop at maxFiles.
+                    case SEEN -> new Dedupe(Dedupe.IdKind.TEXT, horizon(spec), Dedupe.MAX_IDS);
+                    case RATE -> new Dedupe(Dedupe.IdKind.TEXT, FOREVER, Dedupe.DEFAULT.maxIds());
+                    case TASKS, PROGRESS, PARKED, RESULTS, TABLE, INPUT, CHUNKS, VERSIONS -> null;
+                };
+        // Parked records of a sink return through its tasks.
+        boolean large = part == Owned.PARKED || (part == Owned.TASKS && spec.sink() != null);
+        return new StreamSpec(
+                ids == null ? StreamType.STANDARD : StreamType.OUT_TABLE,
+                1,
+                replicas,
+                Retention.UNLIMITED,
+                large ? StreamSpec.LARGEST_RECORD_SIZE : StreamSpec.DEFAULT_MAX_RECORD_SIZE,
+                ids);
+    }
+
+    /** The time for which a source remembers its files. */
+    static Duration horizon(WorkSpec spec) {
+        Duration maxAge =
+                spec.kind() == Kind.CONNECTOR && spec.source() != null ? spec.maxAge() : null;
+        return maxAge == null ? FOREVER : maxAge.plusDays(1);
+    }
+
+    private static GroupSpec group(Owned part, WorkInfo owner) {
+        WorkSpec spec = owner.spec();
+        boolean rate = part == Owned.RATE;
+        boolean keyed = !rate && spec.keyOrdered();
+        int inFlight = rate ? 1 : spec.sink() != null ? SINK_IN_FLIGHT : spec.parallel();
+        return new GroupSpec(
+                part == Owned.INPUT
+                        ? new ObjectName(Objects.requireNonNull(spec.input()))
+                        : owner.owned(part).name(),
+                keyed ? Ordering.KEY : Ordering.NONE,
+                new DeliveryPolicy(
+                        inFlight,
+                        DeliveryPolicy.MAX_DELIVERIES,
+                        TAKEOVER,
+                        rate ? RATE_LEASE : LEASE,
+                        keyed
+                                ? DeliveryPolicy.KEYED_OUTSTANDING
+                                : DeliveryPolicy.DEFAULT.maxOutstanding()),
+                !rate && Owned.PARKED.belongsTo(spec) ? owner.owned(Owned.PARKED).name() : null,
+                new StartPosition.First(),
+                keyed ? OpenTransactions.WAIT : OpenTransactions.SKIP);
+    }
+}

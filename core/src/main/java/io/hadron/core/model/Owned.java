@@ -1,0 +1,101 @@
+package io.hadron.core.model;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The streams and groups that are made and deleted with a connector, job, account or plugin.
+ *
+ * <p>Their names have the form {@code connector~inbox~17~tasks}. No name of a user has a tilde. The
+ * number is the owner's id, so a worker that missed a reset cannot write to the new streams.
+ */
+public enum Owned {
+    /** A stream of tasks, and its group. */
+    TASKS,
+    /** An OutTable stream with the listed input. */
+    SEEN,
+    /** A stream with the counts of a source. */
+    PROGRESS,
+    /** A stream of tasks and records that wait for an operator. */
+    PARKED,
+    /** A stream with the results of a job. */
+    RESULTS,
+    /** A stream with the revisions that a source of type {@code changes} has passed on. */
+    TABLE,
+    /** The group of a sink on its input. */
+    INPUT,
+    /** An OutTable stream with the message of a rate limit, and its group. */
+    RATE,
+    /** A stream with the files of a plugin, or the large results of a job. */
+    CHUNKS,
+    /** A stream that lists the versions of a plugin. */
+    VERSIONS;
+
+    /** The stream of the workers' reports. Its owner is the namespace. */
+    public static final String REPORTS = "workers~reports";
+
+    private static final Pattern NAME =
+            Pattern.compile(
+                    "(connector|job|account|plugin)~(?!\\.\\.?~)([-\\w.]{1,100})~[0-9]{1,19}~("
+                            + Arrays.stream(values())
+                                    .map(Owned::word)
+                                    .collect(Collectors.joining("|"))
+                            + ")");
+
+    /** Returns the name of this part of an owner, without the namespace. */
+    public String nameFor(Kind kind, String owner, long id) {
+        return word(kind) + "~" + owner + "~" + id + "~" + word(this);
+    }
+
+    /** Returns true if an object with this spec has the part. */
+    public boolean belongsTo(WorkSpec spec) {
+        boolean connector = spec.kind() == Kind.CONNECTOR;
+        boolean job = spec.kind() == Kind.JOB;
+        boolean source = connector && spec.source() != null;
+        return switch (this) {
+            case TASKS -> connector || job;
+            case SEEN -> source || job;
+            case PROGRESS -> source;
+            case PARKED -> connector;
+            case RESULTS -> job;
+            case TABLE -> "changes".equals(spec.get("source"));
+            case INPUT -> spec.input() != null;
+            case RATE -> spec.rate() > 0;
+            case CHUNKS -> job || spec.kind() == Kind.PLUGIN;
+            case VERSIONS -> spec.kind() == Kind.PLUGIN;
+        };
+    }
+
+    /** Returns true for the name of an owned stream or group, given without the namespace. */
+    public static boolean isOwned(String name) {
+        return name.indexOf('~') >= 0 && (name.equals(REPORTS) || NAME.matcher(name).matches());
+    }
+
+    /** Returns the owner of a stream or group, or null if it has none. */
+    public static @Nullable ObjectRef owner(String namespace, String name) {
+        if (name.equals(REPORTS)) {
+            return ObjectRef.of(Kind.NAMESPACE, namespace);
+        }
+        Matcher parts = NAME.matcher(name);
+        return parts.matches()
+                ? new ObjectRef(
+                        Kind.valueOf(parts.group(1).toUpperCase(Locale.ROOT)),
+                        namespace,
+                        parts.group(2))
+                : null;
+    }
+
+    /** Returns the part that a name stands for; null for {@link #REPORTS} and names of users. */
+    public static @Nullable Owned part(String name) {
+        Matcher parts = NAME.matcher(name);
+        return parts.matches() ? valueOf(parts.group(3).toUpperCase(Locale.ROOT)) : null;
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}
