@@ -4,6 +4,7 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.Spelling;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses the names of objects: {@code Stream/shop/orders} or {@code stream shop/orders}. */
 public final class ObjectNames {
     private static final List<String> KINDS =
-            List.of("Namespace", "Stream", "Group", "Pipeline", "Role", "Issuer");
+            Kind.availableKinds().stream().map(Kind::text).toList();
 
     private static final Map<String, String> KNOWN = new LinkedHashMap<>();
 
@@ -130,7 +131,9 @@ public final class ObjectNames {
         if (!namespace.equals(NamespaceName.SYSTEM.value())) {
             check("namespace", namespace, Names.namespaceProblem(namespace));
         }
-        check("name", name, Names.objectProblem(name));
+        if (!Owned.isOwned(name)) {
+            check("name", name, Names.objectProblem(name));
+        }
         return new ObjectRef(kind, namespace, name);
     }
 
