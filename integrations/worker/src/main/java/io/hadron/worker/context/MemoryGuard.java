@@ -1,0 +1,52 @@
+package io.hadron.worker.context;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+
+/**
+ * Stops the taking of work above 80% of the memory, until the use has fallen to 70%. Thread-safe.
+ */
+public final class MemoryGuard {
+    private static final double PAUSE_ABOVE = 0.8;
+    static final double RESUME_AT = 0.7;
+
+    /** The messages that one subscription holds may fill this part of the heap. */
+    private static final int WINDOWS_IN_HEAP = 4;
+
+    private final DoubleSupplier use;
+    private volatile boolean low;
+
+    /** The supplier gives the used share of the memory, from 0 to 1. */
+    public MemoryGuard(DoubleSupplier use) {
+        this.use = use;
+    }
+
+    /** Measures once. Returns true if the state has changed. */
+    public synchronized boolean check() {
+        boolean before = low;
+        low = use.getAsDouble() > (before ? RESUME_AT : PAUSE_ABOVE);
+        notifyAll();
+        return low != before;
+    }
+
+    public boolean isLow() {
+        return low;
+    }
+
+    /** Waits until the memory suffices, or until the caller no longer wants it. */
+    public void await(BooleanSupplier wanted) throws InterruptedException {
+        if (low) {
+            synchronized (this) {
+                while (low && wanted.getAsBoolean()) {
+                    wait();
+                }
+            }
+        }
+    }
+
+    /** Lowers a credit, which counts messages, so that messages of the largest size still fit. */
+    public static int window(int wanted, int maxRecordSize, long heapBytes) {
+        return Math.clamp(
+                heapBytes / WINDOWS_IN_HEAP / Math.max(1, maxRecordSize), 1, Math.max(1, wanted));
+    }
+}
