@@ -17,6 +17,8 @@ public final class Activity {
     private static final Logger LOG = LoggerFactory.getLogger("io.hadron.worker");
     private static final int MAX_COUNTERS = 32;
     private static final long LOG_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MISHAP_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Object MISHAP = new Object();
 
     private record Trouble(Report.Health health, String error) {}
 
@@ -29,6 +31,7 @@ public final class Activity {
     private final Map<String, Long> counters = new ConcurrentSkipListMap<>();
     private final Map<Object, Trouble> troubles = new ConcurrentHashMap<>();
     private volatile long lastProgressMs;
+    private volatile long mishapNanos;
     private volatile String note = "";
     private long loggedNanos = System.nanoTime() - LOG_GAP_NANOS;
     private long unlogged;
@@ -64,6 +67,12 @@ public final class Activity {
         if (!trouble.equals(troubles.put(key, trouble))) {
             warn(trouble.error());
         }
+    }
+
+    /** Shows a failure for ten seconds. It suits failures whose end nobody observes. */
+    public void mishap(Throwable cause) {
+        mishapNanos = System.nanoTime();
+        retrying(MISHAP, cause);
     }
 
     public void recovered(Object key) {
@@ -107,6 +116,9 @@ public final class Activity {
     }
 
     public Report.Work report(List<Report.Running> tasks) {
+        if (System.nanoTime() - mishapNanos > MISHAP_NANOS) {
+            recovered(MISHAP);
+        }
         Trouble worst =
                 troubles.values().stream()
                         .max(Comparator.comparing(Trouble::health))

@@ -1,0 +1,43 @@
+package io.hadron.worker.context;
+
+import io.hadron.client.HadronClient;
+import io.hadron.operations.work.Document;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.FileStore;
+import io.hadron.plugin.Source;
+import io.hadron.plugin.Start;
+import io.hadron.worker.report.Scrubber;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a worker that all its documents share.
+ *
+ * @param files the folder {@code --files}
+ */
+public record Site(
+        HadronClient client,
+        String worker,
+        Timing timing,
+        @Nullable Path files,
+        Secrets secrets,
+        Scrubber scrubber,
+        MemoryGuard memory,
+        Parts parts) {
+
+    /** Waits until a call is allowed. */
+    @FunctionalInterface
+    public interface Permit {
+        void await() throws InterruptedException;
+    }
+
+    /** The parts of a {@link Context} that are themselves built on this package. */
+    public interface Parts {
+        /** Called once for each scope, at its first permit. */
+        Permit permit(Scope scope);
+
+        Start start(Document document);
+
+        Source files(Context context, FileStore store);
+    }
+}
