@@ -1,0 +1,232 @@
+package io.hadron.worker.turn;
+
+import io.hadron.client.Event;
+import io.hadron.client.PendingRecord;
+import io.hadron.client.Transaction;
+import io.hadron.core.model.DurationText;
+import io.hadron.core.model.Kind;
+import io.hadron.operations.work.Task;
+import io.hadron.plugin.Fatal;
+import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.worker.context.Scope;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects the effects of a turn, and writes them into a transaction. */
+final class BufferedTurn implements Turn {
+    /** Each record of an OutTable is a batch, and a transaction has at most 10,000 batches. */
+    private static final int MAX_ID_RECORDS = 4_000;
+
+    private static final long EMPTY_RECORD = BatchBuilder.singleRecordBound(0, 0, List.of());
+
+    private record Write(String stream, Event event, boolean once) {}
+
+    private final TaskQueue queue;
+    private final Scope scope;
+    private final Task task;
+    private final Watch watch;
+    private final List<Event> outputs = new ArrayList<>();
+    private final List<Write> writes = new ArrayList<>(2);
+    private final List<Action> actions = new ArrayList<>(0);
+    private long outputBytes;
+    private long otherBytes;
+    private int maxRecordSize;
+    private int maxRecords = MAX_RECORDS;
+    private volatile String shown;
+
+    BufferedTurn(TaskQueue queue, Task task, Watch watch) {
+        this.queue = queue;
+        this.scope = queue.scope();
+        this.task = task;
+        this.watch = watch;
+        this.shown = task.id();
+    }
+
+    @Override
+    public Task task() {
+        return task;
+    }
+
+    @Override
+    public void emit(Event record) {
+        watch.requireRunning();
+        if (outputs.isEmpty()) {
+            maxRecords = scope.stream(output()).outTable() ? MAX_ID_RECORDS : MAX_RECORDS;
+        }
+        long size = sizeOf(record);
+        if (size > maxRecordSize()) {
+            throw new Fatal(
+                    "A record has "
+                            + size
+                            + " bytes, but "
+                            + output()
+                            + " takes at most "
+                            + maxRecordSize
+                            + ". Raise the stream's maxRecordSize.");
+        }
+        if (full()) {
+            requireRoom();
+        }
+        outputs.add(record);
+        outputBytes += size;
+    }
+
+    /** A source may finish the page that it has fetched, up to twice the limits. */
+    private void requireRoom() {
+        boolean job = scope.document().kind() == Kind.JOB;
+        int factor = job ? 1 : 2;
+        if (outputs.size() >= factor * MAX_RECORDS || outputBytes >= (long) factor * MAX_BYTES) {
+            throw new Fatal(
+                    "A task has emitted more than 8 MiB or 10,000 records in one turn. "
+                            + (job
+                                    ? "Split its input into smaller files."
+                                    : "Return a checkpoint when Emitter.full() is true."));
+        }
+    }
+
+    private static long sizeOf(Event record) {
+        byte[] key = record.key();
+        byte[] value = record.value();
+        return BatchBuilder.singleRecordBound(
+                        key == null ? 0 : key.length,
+                        value == null ? 0 : value.length,
+                        record.headers())
+                - EMPTY_RECORD;
+    }
+
+    private String output() {
+        return scope.output()
+                .orElseThrow(() ->
+                        new Fatal(
+                                "The code emits records, but the document has no output. Name a stream in spec.output."));
+    }
+
+    @Override
+    public boolean full() {
+        return outputs.size() >= maxRecords || outputBytes >= MAX_BYTES;
+    }
+
+    @Override
+    public int maxRecordSize() {
+        if (maxRecordSize == 0) {
+            maxRecordSize = scope.maxRecordSize(output());
+        }
+        return maxRecordSize;
+    }
+
+    @Override
+    public int emitted() {
+        return outputs.size();
+    }
+
+    @Override
+    public void truncate(int mark) {
+        while (outputs.size() > mark) {
+            outputBytes -= sizeOf(outputs.removeLast());
+        }
+    }
+
+    @Override
+    public void schedule(Task next, Duration delay) {
+        publish(
+                queue.tasks(),
+                delay.isPositive() ? next.event().deliverAfter(delay) : next.event());
+    }
+
+    @Override
+    public void fail(Task failed, Throwable cause) {
+        if (cause instanceof Fatal) {
+            Task parked = failed.failed(scope.describe(cause));
+            publish(queue.parked(), parked.event());
+            afterCommit(() -> tell("parkedTasks", parked, "is parked"));
+        } else {
+            retry(failed, cause);
+        }
+    }
+
+    @Override
+    public void retry(Task failed, Throwable cause) {
+        Task next = failed.failed(scope.describe(cause));
+        Duration delay = scope.timing().backoff(next.failures(), cause);
+        schedule(next, delay);
+        afterCommit(() ->
+                tell("retriedTurns", next, "is tried again in " + DurationText.format(delay)));
+    }
+
+    private void tell(String counter, Task failed, String fate) {
+        scope.activity().count(counter, 1);
+        scope.activity().warn("task " + failed.id() + " " + fate + ": " + failed.error());
+    }
+
+    @Override
+    public void publish(String stream, Event event) {
+        writes.add(new Write(stream, event, false));
+        otherBytes += sizeOf(event);
+    }
+
+    @Override
+    public void publishOnce(String stream, Event event) {
+        writes.add(new Write(stream, event, true));
+        otherBytes += sizeOf(event);
+    }
+
+    @Override
+    public void afterCommit(Action action) {
+        actions.add(action);
+    }
+
+    @Override
+    public void alive() {
+        watch.alive();
+    }
+
+    @Override
+    public void stop(Throwable cause) {
+        watch.stop(cause);
+    }
+
+    @Override
+    public void show(String id) {
+        shown = id;
+    }
+
+    String shown() {
+        return shown;
+    }
+
+    long bytes() {
+        return outputBytes + otherBytes;
+    }
+
+    List<Action> actions() {
+        return actions;
+    }
+
+    /** Adds all records. With {@code confirm}, waits until their partitions have accepted them. */
+    void writeTo(Transaction transaction, boolean confirm) {
+        Map<Integer, PendingRecord> lastOutputs = new HashMap<>();
+        if (!outputs.isEmpty()) {
+            String stream = output();
+            for (Event event : outputs) {
+                PendingRecord record = transaction.publish(stream, event);
+                if (confirm) {
+                    lastOutputs.put(record.partition(), record);
+                }
+            }
+        }
+        List<PendingRecord> awaited = new ArrayList<>(lastOutputs.values());
+        for (Write write : writes) {
+            PendingRecord record = transaction.publish(write.stream(), write.event());
+            if (write.once() && record.duplicate()) {
+                throw new Duplicate(write.stream());
+            }
+            awaited.add(record);
+        }
+        if (confirm) {
+            awaited.forEach(PendingRecord::offset);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.hadron.worker.turn;
+
+import io.hadron.client.Consumer;
+import io.hadron.client.ErrorListener;
+import io.hadron.core.model.Owned;
+import io.hadron.worker.context.Scope;
+import java.time.Duration;
+
+/**
+ * The stream and the group of a document's tasks. Their name holds the document's id, so old code
+ * never gets the tasks of a document that was reset or created again.
+ */
+record TaskQueue(Scope scope, String tasks, Duration timeout) {
+    TaskQueue(Scope scope) {
+        this(scope, scope.document().owned(Owned.TASKS), scope.document().spec().timeout());
+    }
+
+    /** Larger credit would fill one worker before the next gets a task. */
+    Consumer subscribe(ErrorListener errors) {
+        return scope.client()
+                .subscription(tasks)
+                .group(scope.document().ownedName(Owned.TASKS))
+                .member(scope.worker())
+                .maxInFlight(1)
+                .onError(errors)
+                .open();
+    }
+
+    String parked() {
+        return scope.document().owned(Owned.PARKED);
+    }
+
+    boolean isPaused() {
+        return scope.client().admin().group(tasks).paused();
+    }
+}
