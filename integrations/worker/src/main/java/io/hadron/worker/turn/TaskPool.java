@@ -1,0 +1,179 @@
+package io.hadron.worker.turn;
+
+import io.hadron.operations.work.Report;
+import io.hadron.worker.context.Scope;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The runners of one connector or job. One of them is always ready for a task, up to the worker's
+ * slots and the document's {@code parallel}. Thread-safe.
+ */
+public final class TaskPool {
+    private static final int MAX_SPREADS = 2;
+
+    private final Scope scope;
+    private final TaskQueue queue;
+    private final TaskHandler handler;
+    private final Slots slots;
+    private final int limit;
+
+    /** Includes abandoned runners, so that code that hangs cannot collect threads without end. */
+    private final Set<Runner> threads = ConcurrentHashMap.newKeySet();
+
+    private final Set<Runner> runners = ConcurrentHashMap.newKeySet();
+    private final Set<Runner> ready = new HashSet<>();
+
+    /** The runners whose present turns began after the last runner was added. */
+    private final Set<Runner> takers = new HashSet<>();
+
+    private boolean growing;
+    private final AtomicInteger failures = new AtomicInteger();
+    private volatile boolean stopped;
+
+    public TaskPool(Scope scope, TaskHandler handler, Slots slots) {
+        this.scope = scope;
+        this.queue = new TaskQueue(scope);
+        this.handler = handler;
+        this.slots = slots;
+        this.limit = Math.min(slots.total(), scope.document().spec().parallel());
+    }
+
+    /** Takes tasks until {@link #stop}, and returns when all turns have ended or are abandoned. */
+    public synchronized void run() throws InterruptedException {
+        grow();
+        while (!stopped || !runners.isEmpty()) {
+            wait();
+        }
+        scope.activity().recovered(this);
+    }
+
+    /** Takes no more tasks. Running turns finish. */
+    public synchronized void stop() {
+        stopped = true;
+        runners.forEach(Runner::dismiss);
+        notifyAll();
+    }
+
+    /** Also interrupts the running turns, and gives their tasks back. */
+    public void abort() {
+        stop();
+        runners.forEach(runner -> runner.attempt().ifPresent(Attempt::recall));
+    }
+
+    /** Extends leases, enforces timeouts and follows the memory. Never blocks. */
+    public void tick(long nowNanos) {
+        for (Runner runner : runners) {
+            runner.tick(nowNanos);
+            if (!mayTake()) {
+                runner.dismiss();
+            }
+        }
+        growLater();
+    }
+
+    public List<Report.Running> running() {
+        return threads.stream()
+                .flatMap(runner -> runner.attempt().flatMap(Attempt::report).stream())
+                .toList();
+    }
+
+    public boolean hasThreads() {
+        return !threads.isEmpty();
+    }
+
+    boolean mayTake() {
+        return !stopped && !scope.lowMemory();
+    }
+
+    private boolean needsRunner() {
+        return ready.isEmpty() && threads.size() < limit && mayTake();
+    }
+
+    /** The delay lets the other workers take a task for each one that this worker has taken. */
+    private synchronized void growLater() {
+        if (!growing && needsRunner()) {
+            growing = true;
+            Duration delay =
+                    failures.get() > 0
+                            ? scope.timing().poll()
+                            : scope.timing()
+                                    .spread()
+                                    .multipliedBy(Math.clamp(takers.size(), 1, MAX_SPREADS));
+            CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(this::grow);
+        }
+    }
+
+    private synchronized void grow() {
+        growing = false;
+        if (needsRunner()) {
+            Runner runner = new Runner(this, queue, handler, slots);
+            runner.start();
+            threads.add(runner);
+            runners.add(runner);
+            ready.add(runner);
+            takers.clear();
+        }
+    }
+
+    synchronized void began(Runner runner) {
+        ready.remove(runner);
+        takers.add(runner);
+        growLater();
+    }
+
+    synchronized void finished(Runner runner) {
+        takers.remove(runner);
+        ready.add(runner);
+    }
+
+    /** Returns true if the idle runner must leave, since another one is ready. */
+    synchronized boolean dropsIfSurplus(Runner runner) {
+        return ready.size() > 1 && ready.remove(runner);
+    }
+
+    synchronized void subscribed() {
+        failures.set(0);
+        scope.activity().recovered(this);
+    }
+
+    /** The first failure is usually a deleted document, which the next poll finds. */
+    void failed(RuntimeException cause) {
+        if (mayTake() && failures.incrementAndGet() > 1) {
+            scope.activity().retrying(this, cause);
+        }
+    }
+
+    synchronized void hangs(Runner runner) {
+        if (threads.contains(runner)) {
+            scope.activity().count("abandonedTurns", 1);
+            scope.activity()
+                    .retrying(
+                            runner,
+                            new IllegalStateException(
+                                    "A turn ignores its interrupt, and still occupies a thread of worker "
+                                            + scope.worker()
+                                            + ". If this lasts, restart the worker, and give the code's calls a timeout."));
+        }
+    }
+
+    synchronized void left(Runner runner) {
+        runners.remove(runner);
+        ready.remove(runner);
+        takers.remove(runner);
+        notifyAll();
+    }
+
+    synchronized void threadEnded(Runner runner) {
+        threads.remove(runner);
+        scope.activity().recovered(runner);
+        growLater();
+    }
+}
