@@ -6,6 +6,8 @@ import io.hadron.cli.session.StopSignal;
 import io.hadron.client.StageWorker;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.pipeline.TaskLines;
+import io.hadron.worker.program.Program;
+import io.hadron.worker.program.StagePrograms;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;

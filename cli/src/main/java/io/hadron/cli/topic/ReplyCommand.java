@@ -1,6 +1,5 @@
 package io.hadron.cli.topic;
 
-import io.hadron.cli.pipeline.Program;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
@@ -10,6 +9,7 @@ import io.hadron.client.TopicMessage;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.topic.Envelope;
 import io.hadron.proto.TopicNames;
+import io.hadron.worker.program.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

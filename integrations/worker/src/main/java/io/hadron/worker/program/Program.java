@@ -1,4 +1,4 @@
-package io.hadron.cli.pipeline;
+package io.hadron.worker.program;
 
 import io.hadron.operations.data.LineReader;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.hadron.cli.pipeline;
+package io.hadron.worker.program;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,5 @@
-package io.hadron.cli.pipeline;
+package io.hadron.worker.program;
 
-import io.hadron.cli.output.Table;
 import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Passes tasks to the programs of a stage, and reads their results. A program that overruns its
  * time or prints nonsense is killed. Thread-safe.
  */
-final class StagePrograms implements AutoCloseable {
+public final class StagePrograms implements AutoCloseable {
     /** The wait for a program to come to rest after a result without a key. */
     private static final Duration REST = Duration.ofSeconds(2);
 
@@ -60,14 +59,14 @@ final class StagePrograms implements AutoCloseable {
     /**
      * @param kept whether a program handles many tasks
      */
-    StagePrograms(String command, boolean kept, TaskLines lines, Consumer<String> say) {
+    public StagePrograms(String command, boolean kept, TaskLines lines, Consumer<String> say) {
         this.command = command;
         this.kept = kept;
         this.lines = lines;
         this.say = say;
     }
 
-    StageOutcome handle(StageTask task) throws IOException, InterruptedException {
+    public StageOutcome handle(StageTask task) throws IOException, InterruptedException {
         Program known = idleProgram();
         Program program = known != null ? known : start();
         String failure;
@@ -93,7 +92,7 @@ final class StagePrograms implements AutoCloseable {
                         + " for "
                         + task.instance()
                         + " failed: "
-                        + Table.oneLine(failure));
+                        + failure.replaceAll("\\p{Cc}", " "));
         return StageOutcome.retryLater(failure);
     }
 
@@ -229,7 +228,7 @@ final class StagePrograms implements AutoCloseable {
     }
 
     /** Stops the programs that still run after the grace. */
-    void closeSoon() {
+    public void closeSoon() {
         Program.stopSoon(all, say);
     }
 

@@ -1,4 +1,4 @@
-package io.hadron.cli.pipeline;
+package io.hadron.worker.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
