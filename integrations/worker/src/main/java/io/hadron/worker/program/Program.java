@@ -2,6 +2,7 @@ package io.hadron.worker.program;
 
 import io.hadron.operations.data.LineReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -33,12 +34,13 @@ public final class Program implements AutoCloseable {
     /** The time that a command with programs needs for its stop. */
     public static final long STOP_SECONDS = GRACE_SECONDS + 15;
 
-    private static final int MAX_LINE_BYTES = 32 << 20;
+    static final int MAX_LINE_BYTES = 32 << 20;
     private static final long LAST_WORDS_MS = 500;
     private static final long TERM_SECONDS = 5;
 
     private final Process process;
-    private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(16);
+    private final BlockingQueue<Optional<String>> lines;
+    private final int maxLineBytes;
     private final ExecutorService input =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().daemon().name("program-in").factory());
@@ -56,7 +58,17 @@ public final class Program implements AutoCloseable {
      */
     public Program(String command, Consumer<String> say) throws IOException {
         // A terminal sends Ctrl-C to the program too, which would end it without its grace.
-        process = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command).start();
+        this(
+                new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command).start(),
+                MAX_LINE_BYTES,
+                say);
+    }
+
+    Program(Process process, int maxLineBytes, Consumer<String> say) {
+        this.process = process;
+        this.maxLineBytes = maxLineBytes;
+        // The queue is bounded in lines, so it is shorter where they may be longer.
+        lines = new ArrayBlockingQueue<>(maxLineBytes > MAX_LINE_BYTES ? 1 : 16);
         output = Thread.ofPlatform().daemon().name("program-out").start(this::readOutput);
         errors = Thread.ofPlatform().daemon().name("program-err").start(() -> readErrors(say));
     }
@@ -64,7 +76,7 @@ public final class Program implements AutoCloseable {
     private void readOutput() {
         outputThread = Rest.ownThread();
         try {
-            try (LineReader reader = new LineReader(process.getInputStream(), MAX_LINE_BYTES)) {
+            try (LineReader reader = new LineReader(process.getInputStream(), maxLineBytes)) {
                 for (byte[] line = reader.next(); line != null; line = reader.next()) {
                     lines.put(
                             Optional.of(
@@ -116,6 +128,46 @@ public final class Program implements AutoCloseable {
                 writes.decrementAndGet();
             }
         });
+    }
+
+    /**
+     * Copies a stream to the program in the background, and ends its input. If the stream fails,
+     * the result fails and the program is stopped, so it cannot take a part for the whole.
+     */
+    CompletableFuture<Void> feed(InputStream in) {
+        CompletableFuture<Void> fed = new CompletableFuture<>();
+        input.execute(() -> {
+            try {
+                byte[] buffer = new byte[64 << 10];
+                int read;
+                do {
+                    read = in.read(buffer);
+                } while (pass(buffer, read));
+                fed.complete(null);
+            } catch (Throwable e) {
+                fed.completeExceptionally(e);
+                stop();
+            }
+        });
+        return fed;
+    }
+
+    /** Returns false at the end of the input, or if the program reads no more. */
+    private boolean pass(byte[] buffer, int length) {
+        try {
+            if (length < 0) {
+                process.getOutputStream().close();
+                return false;
+            }
+            process.getOutputStream().write(buffer, 0, length);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    boolean exitedWith(int code) {
+        return !process.isAlive() && process.exitValue() == code;
     }
 
     /** Returns the next line, or null at the end of the output. */

@@ -1,6 +1,7 @@
 package io.hadron.worker.program;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.core.model.StageSpec;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Passes tasks to the programs of a stage, and reads their results. A program that overruns its
  * time or prints nonsense is killed. Thread-safe.
  */
-public final class StagePrograms implements AutoCloseable {
+public final class StagePrograms implements StageHandler, AutoCloseable {
     /** The wait for a program to come to rest after a result without a key. */
     private static final Duration REST = Duration.ofSeconds(2);
 
@@ -45,7 +46,7 @@ public final class StagePrograms implements AutoCloseable {
      */
     private static final Duration SLACK = Duration.ofMillis(250);
 
-    private final String command;
+    private final Starter starter;
     private final TaskLines lines;
     private final Consumer<String> say;
     private final Queue<Program> idle = new ConcurrentLinkedQueue<>();
@@ -60,12 +61,17 @@ public final class StagePrograms implements AutoCloseable {
      * @param kept whether a program handles many tasks
      */
     public StagePrograms(String command, boolean kept, TaskLines lines, Consumer<String> say) {
-        this.command = command;
+        this(() -> new Program(command, say), kept, lines, say);
+    }
+
+    StagePrograms(Starter starter, boolean kept, TaskLines lines, Consumer<String> say) {
+        this.starter = starter;
         this.kept = kept;
         this.lines = lines;
         this.say = say;
     }
 
+    @Override
     public StageOutcome handle(StageTask task) throws IOException, InterruptedException {
         Program known = idleProgram();
         Program program = known != null ? known : start();
@@ -108,11 +114,15 @@ public final class StagePrograms implements AutoCloseable {
         return null;
     }
 
+    interface Starter {
+        Program start() throws IOException;
+    }
+
     /** The outcome of a task, and whether its program may get another one. */
     private record Result(StageOutcome outcome, boolean reusable) {}
 
     private Program start() throws IOException {
-        Program started = new Program(command, say);
+        Program started = starter.start();
         all.add(started);
         return started;
     }

@@ -1,0 +1,69 @@
+package io.hadron.worker.program;
+
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Fatal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Starts a pushed program for one connector or job.
+ *
+ * @param log gets the lines of the program's standard error
+ */
+record Launcher(Workspace workspace, List<String> command, Context context, Consumer<String> log) {
+    /** The secrets are read for each start, since their files may change. */
+    ProcessBuilder builder(List<String> arguments) {
+        ProcessBuilder builder =
+                new ProcessBuilder(Stream.concat(command.stream(), arguments.stream()).toList());
+        Map<String, String> variables = builder.environment();
+        context.config().all().forEach((name, value) -> put(variables, "CONFIG", name, value));
+        context.account().all().forEach((name, value) -> put(variables, "ACCOUNT", name, value));
+        context.secretNames().forEach(name -> put(variables, "SECRET", name, context.secret(name)));
+        return builder;
+    }
+
+    /** The prefix keeps a document from setting variables such as PATH or LD_PRELOAD. */
+    private static void put(
+            Map<String, String> variables, String section, String name, String value) {
+        Charset charset = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+        if (value.indexOf(0) >= 0 || !charset.newEncoder().canEncode(value)) {
+            throw new Fatal(
+                    "The value of "
+                            + name
+                            + " cannot be passed to a program. Remove its NUL characters, and start the worker with LC_ALL=C.UTF-8.");
+        }
+        variables.put(
+                "PLUGIN_"
+                        + section
+                        + "_"
+                        + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"),
+                value);
+    }
+
+    Program start(ProcessBuilder builder, int maxLineBytes) throws IOException {
+        return new Program(workspace.start(builder), maxLineBytes, log);
+    }
+
+    /** Waits for the rate limit, and starts one call. */
+    ProgramCall call(ProcessBuilder builder, InputStream input, int maxRecordSize)
+            throws IOException, InterruptedException {
+        context.permit();
+        // Base64 and escapes make a line longer than its record.
+        int maxLineBytes = Math.clamp(2L * maxRecordSize, Program.MAX_LINE_BYTES, 1 << 30);
+        return new ProgramCall(start(builder, maxLineBytes), input);
+    }
+
+    boolean flag(String name) {
+        String value = context.config().text(name, "false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new Fatal("config." + name + " is " + value + ". Write true or false.");
+        }
+        return value.equals("true");
+    }
+}

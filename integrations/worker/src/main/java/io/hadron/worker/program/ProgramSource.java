@@ -1,0 +1,129 @@
+package io.hadron.worker.program;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.core.model.DurationText;
+import io.hadron.operations.Json;
+import io.hadron.operations.data.EventJson;
+import io.hadron.operations.pipeline.TaskLines;
+import io.hadron.plugin.Emitter;
+import io.hadron.plugin.Next;
+import io.hadron.plugin.Source;
+import io.hadron.plugin.Split;
+import io.hadron.plugin.Splits;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Runs {@code FILE list} for the splits, and {@code FILE read} for each turn. */
+record ProgramSource(Launcher launcher) implements Source {
+    private static final Pattern POSITION =
+            Pattern.compile("\\s*\\{\\s*\"(checkpoint|delay|done)\"");
+
+    @Override
+    public void list(Splits found) throws Exception {
+        try (ProgramCall call =
+                launcher.call(
+                        launcher.builder(List.of("list")), InputStream.nullInputStream(), 0)) {
+            for (String line = call.next(); line != null; line = call.next()) {
+                found.add(split(object(line, "id", "data", "size", "after")));
+            }
+        } catch (IllegalArgumentException e) {
+            throw ProgramCall.malformed(e);
+        }
+    }
+
+    private static Split split(JsonNode node) {
+        require(
+                !node.has("size") || node.path("size").isIntegralNumber(),
+                "size must be a whole number");
+        require(
+                !node.has("after") || node.path("after").isArray(),
+                "after must be an array of ids");
+        return new Split(
+                text(node, "id"),
+                node.has("data") ? text(node, "data") : "",
+                node.path("size").asLong(Split.ENDLESS),
+                Json.texts(node.path("after")));
+    }
+
+    @Override
+    public Next read(Split split, byte[] checkpoint, Emitter out) throws Exception {
+        String input =
+                split.id()
+                        + "\n"
+                        + new String(checkpoint, StandardCharsets.UTF_8)
+                        + "\n"
+                        + split.data()
+                        + "\n";
+        Next next = null;
+        try (ProgramCall call =
+                launcher.call(
+                        launcher.builder(List.of("read")),
+                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                        out.maxRecordSize())) {
+            for (String line = call.next(); line != null; line = call.next()) {
+                require(next == null || !next.isDone(), "nothing may follow done");
+                if (POSITION.matcher(line).lookingAt()) {
+                    next = position(object(line, "checkpoint", "delay", "done"));
+                    if (out.full() && !next.isDone()) {
+                        return next;
+                    }
+                } else {
+                    next = null;
+                    out.emit(EventJson.parse(line));
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            throw ProgramCall.malformed(e);
+        }
+        if (next == null) {
+            throw new IOException(
+                    "The program ended without a position. Print {\"checkpoint\": \"TEXT\"} or {\"done\": true} last.");
+        }
+        return next;
+    }
+
+    private static Next position(JsonNode node) {
+        if (node.has("done")) {
+            require(
+                    node.size() == 1 && node.path("done").booleanValue(),
+                    "done must be true, and stand alone");
+            return Next.done();
+        }
+        return Next.again(
+                text(node, "checkpoint").getBytes(StandardCharsets.UTF_8),
+                node.has("delay") ? DurationText.parse(text(node, "delay")) : Duration.ZERO);
+    }
+
+    private static JsonNode object(String line, String... fields) {
+        JsonNode node = TaskLines.parse(line);
+        node.fieldNames()
+                .forEachRemaining(name ->
+                        require(
+                                List.of(fields).contains(name),
+                                "unknown field "
+                                        + name
+                                        + "; known are "
+                                        + String.join(", ", fields)));
+        return node;
+    }
+
+    private static String text(JsonNode node, String field) {
+        JsonNode value = node.path(field);
+        require(
+                (value.isTextual() || value.isIntegralNumber())
+                        && value.asText().chars().noneMatch(c -> c == '\n' || c == '\r'),
+                field + " must be a text of one line");
+        return value.asText();
+    }
+
+    private static void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}
