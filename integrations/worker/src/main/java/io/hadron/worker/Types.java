@@ -1,28 +1,68 @@
 package io.hadron.worker;
 
 import io.hadron.client.HadronClient;
+import io.hadron.core.model.CodeRef;
+import io.hadron.core.model.WorkSpec;
+import io.hadron.operations.plugin.Use;
 import io.hadron.operations.work.Document;
 import io.hadron.plugin.Context;
+import io.hadron.plugin.Factory;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.FileStore;
 import io.hadron.plugin.Source;
+import io.hadron.plugin.StageFactory;
 import io.hadron.plugin.Start;
 import io.hadron.worker.context.Scope;
 import io.hadron.worker.context.Site;
 import io.hadron.worker.file.FileSource;
 import io.hadron.worker.host.Opener;
+import io.hadron.worker.load.Catalog;
+import io.hadron.worker.load.Code;
+import io.hadron.worker.stage.StageService;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Connects each kind of document with its code. */
-@SuppressWarnings("UnusedVariable")
 final class Types implements Opener, Site.Parts, AutoCloseable {
-    Types(HadronClient client, WorkerOptions options) {}
+    private final Catalog catalog;
 
-    void update(List<Document> documents) {}
+    Types(HadronClient client, WorkerOptions options) {
+        catalog =
+                new Catalog(
+                        client,
+                        options.namespace,
+                        options.factories,
+                        options.jars,
+                        options.allowPushed);
+    }
+
+    void update(List<Document> documents) {
+        catalog.update(documents);
+    }
 
     @Override
     public Opened open(Scope scope) throws Exception {
+        WorkSpec spec = scope.document().spec();
+        if (spec.stage() != null) {
+            StageFactory stages = (StageFactory) factory(scope, Use.STAGE, spec.run());
+            return new Serves(new StageService(scope, stages.open(scope.context())), true);
+        }
         throw new Refusal(new Fatal("This worker has no code for the document."));
+    }
+
+    /** Holds the version of the code until the scope is closed. */
+    private Factory factory(Scope scope, Use use, @Nullable CodeRef name) {
+        try {
+            Code code =
+                    scope.own(
+                            catalog.find(
+                                    use, Objects.requireNonNull(name), scope.activity()::warn));
+            scope.reopenWhen(code::outdated);
+            return code.factory();
+        } catch (Fatal e) {
+            throw new Refusal(e);
+        }
     }
 
     @Override
@@ -41,5 +81,7 @@ final class Types implements Opener, Site.Parts, AutoCloseable {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        catalog.close();
+    }
 }

@@ -1,6 +1,7 @@
 package io.hadron.worker.load;
 
 import io.hadron.client.HadronClient;
+import io.hadron.core.model.CodeRef;
 import io.hadron.core.model.Kind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.plugin.PluginFile;
@@ -129,10 +130,9 @@ public final class Catalog implements AutoCloseable {
      * @param log gets the standard error of a program, which may hold secrets
      * @throws Fatal if this worker cannot run it
      */
-    public Code find(Use use, String reference, Consumer<String> log) {
-        String[] parts = reference.split("@", 2);
-        String name = parts[0];
-        String pin = parts.length == 2 ? parts[1] : null;
+    public Code find(Use use, CodeRef code, Consumer<String> log) {
+        String name = code.name();
+        String pin = code.sha256();
         Optional<Factory> own =
                 pin == null
                         ? local.named(use, name)

@@ -1,0 +1,93 @@
+package io.hadron.worker.stage;
+
+import io.hadron.client.StageHandler;
+import io.hadron.client.StageOutcome;
+import io.hadron.client.StageTask;
+import io.hadron.core.model.WorkSpec;
+import io.hadron.plugin.Fatal;
+import io.hadron.plugin.RetryAfter;
+import io.hadron.worker.context.Scope;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Calls a plugin's handler. Timelines store the reasons of failures, so secrets are removed here.
+ */
+final class Attempts implements StageHandler {
+    private final Scope scope;
+    private final StageHandler handler;
+    private final Map<Thread, Long> begunNanos = new HashMap<>();
+
+    Attempts(Scope scope, StageHandler handler) {
+        this.scope = scope;
+        this.handler = handler;
+    }
+
+    @Override
+    public StageOutcome handle(StageTask task) {
+        return switch (call(task)) {
+            case StageOutcome.Done done -> {
+                scope.activity().progressed(1);
+                yield done;
+            }
+            case StageOutcome.RetryLater retry ->
+                    new StageOutcome.RetryLater(retry.delay(), noted("retried", retry.reason()));
+            case StageOutcome.Reject reject ->
+                    StageOutcome.reject(noted("rejected", reject.reason()));
+        };
+    }
+
+    private StageOutcome call(StageTask task) {
+        synchronized (this) {
+            begunNanos.put(Thread.currentThread(), System.nanoTime());
+        }
+        try {
+            return Objects.requireNonNull(handler.handle(task), "the handler returned null");
+        } catch (Fatal e) {
+            return StageOutcome.reject(scope.describe(e));
+        } catch (RetryAfter e) {
+            return new StageOutcome.RetryLater(scope.timing().backoff(1, e), scope.describe(e));
+        } catch (InterruptedException e) {
+            return StageOutcome.retryLater(
+                    "the handler was interrupted by its time limit, or by a stop of its worker");
+        } catch (Throwable e) { // also the errors of a plugin's classes
+            return StageOutcome.retryLater(scope.describe(e));
+        } finally {
+            synchronized (this) {
+                begunNanos.remove(Thread.currentThread());
+                var _ = Thread.interrupted();
+            }
+        }
+    }
+
+    private String noted(String counter, String reason) {
+        scope.activity().count(counter, 1);
+        scope.activity().mishap(new Fatal("A task was " + counter + ": " + reason));
+        return scope.scrub(reason);
+    }
+
+    /**
+     * The stage has its own time limit, so the connector's counts only if the document gives it.
+     */
+    synchronized void interruptLate() {
+        WorkSpec spec = scope.document().spec();
+        if (spec.get("timeout") != null) {
+            interruptOlderThan(spec.timeout());
+        }
+    }
+
+    synchronized void abort() {
+        interruptOlderThan(Duration.ZERO);
+    }
+
+    private void interruptOlderThan(Duration age) {
+        long now = System.nanoTime();
+        begunNanos.forEach((thread, begun) -> {
+            if (Duration.ofNanos(now - begun).compareTo(age) >= 0) {
+                thread.interrupt();
+            }
+        });
+    }
+}
