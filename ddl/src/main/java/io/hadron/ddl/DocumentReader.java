@@ -6,6 +6,7 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
+import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.planner.SystemDocuments;
 import io.hadron.core.model.FileText;
@@ -236,7 +237,14 @@ final class DocumentReader {
             case ISSUER ->
                     IssuerFields.read(spec)
                             .map(issuer -> new DesiredIssuer(ref.name(), labels, issuer, origin));
-            case USER, TOKEN, CONNECTOR, JOB, ACCOUNT, PLUGIN -> Optional.empty();
+            case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
+                    Optional.of(
+                            new DesiredWork(
+                                    ref.qualified(),
+                                    labels,
+                                    WorkFields.read(ref.kind(), spec),
+                                    origin));
+            case USER, TOKEN -> Optional.empty();
         };
     }
 }

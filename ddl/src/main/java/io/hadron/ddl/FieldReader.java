@@ -91,6 +91,10 @@ public final class FieldReader {
         return entry == null ? place : entry.key().place();
     }
 
+    Set<String> names() {
+        return fields.keySet();
+    }
+
     int count() {
         return fields.size();
     }
@@ -191,6 +195,16 @@ public final class FieldReader {
             problem(name, "must be a mapping, with fields below it");
         }
         return below(name, null, entry.key().place());
+    }
+
+    /** Returns a reader of a {@link FlatMapping} of this mapping. */
+    FieldReader flat() {
+        var reader =
+                new FieldReader(
+                        path, FlatMapping.of(fields.values(), place), place, problems, places);
+        reader.missing = missing;
+        reader.followsFromOther = followsFromOther;
+        return reader;
     }
 
     private FieldReader below(String name, YamlNode.@Nullable Mapping mapping, Place at) {
@@ -299,12 +313,13 @@ public final class FieldReader {
     }
 
     public void problem(String name, String message) {
+        problem(name, message, "correct it");
+    }
+
+    void problem(String name, String message, String advice) {
         wrong.add(name);
         problems.add(
-                ProblemCode.INVALID_VALUE,
-                placeOf(name),
-                pathOf(name) + ": " + message,
-                "correct it");
+                ProblemCode.INVALID_VALUE, placeOf(name), pathOf(name) + ": " + message, advice);
     }
 
     /** Returns whether a problem with the value of the field was reported. */

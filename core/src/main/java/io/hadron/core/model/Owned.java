@@ -62,7 +62,7 @@ public enum Owned {
             case PROGRESS -> source;
             case PARKED -> connector;
             case RESULTS -> job;
-            case TABLE -> "changes".equals(spec.get("source"));
+            case TABLE -> spec.hasSource("changes");
             case INPUT -> spec.input() != null;
             case RATE -> spec.rate() > 0;
             case CHUNKS -> job || spec.kind() == Kind.PLUGIN;

@@ -123,8 +123,12 @@ public record WorkSpec(Kind kind, SortedMap<String, String> fields) {
      * The stream that is read: the input of a sink, or the stream of a source inside the cluster.
      */
     public @Nullable String reads() {
-        String source = get("source");
-        return "changes".equals(source) || "stream".equals(source) ? get("config.stream") : input();
+        return hasSource("changes") || hasSource("stream") ? get("config.stream") : input();
+    }
+
+    public boolean hasSource(String type) {
+        CodeRef source = source();
+        return source != null && source.name().equals(type);
     }
 
     /** The stage of a handler, as {@code PIPELINE/STAGE}. */

@@ -1,0 +1,132 @@
+package io.hadron.ddl;
+
+import io.hadron.core.model.DurationText;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.StartPosition;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+
+/** A rule for a value that is stored as text. */
+@FunctionalInterface
+interface ValueRule {
+    ValueRule TEXT = text -> require(!text.isBlank(), "is empty");
+    ValueRule NAME = ObjectName::plain;
+
+    /** Throws IllegalArgumentException with a description of the error. */
+    void check(String text);
+
+    static ValueRule number(int min, int max) {
+        return text ->
+                require(
+                        text.matches("[0-9]{1,10}")
+                                && Long.parseLong(text) >= min
+                                && Long.parseLong(text) <= max,
+                        "must be a whole number from "
+                                + min
+                                + " to "
+                                + max
+                                + ", found "
+                                + Names.quoted(text));
+    }
+
+    static ValueRule duration(String min, String max) {
+        return text -> {
+            Duration value = DurationText.parse(text);
+            require(
+                    value.compareTo(DurationText.parse(min)) >= 0
+                            && value.compareTo(DurationText.parse(max)) <= 0,
+                    "must be " + min + " to " + max);
+        };
+    }
+
+    static ValueRule word(String... words) {
+        return new Words(List.of(words));
+    }
+
+    /** One of some words. */
+    record Words(List<String> words) implements ValueRule {
+        @Override
+        public void check(String text) {
+            require(
+                    words.contains(text),
+                    Names.quoted(text) + " is not one of " + String.join(", ", words));
+        }
+    }
+
+    static void rate(String text) {
+        require(
+                text.matches("[0-9]{1,7}(\\.[0-9]{1,3})?")
+                        && Double.parseDouble(text) > 0
+                        && Double.parseDouble(text) <= 1e6,
+                "must be 0.001 to 1000000 calls a second, such as 100");
+    }
+
+    static void start(String text) {
+        require(
+                !(StartPosition.parse(text) instanceof StartPosition.AtOffset),
+                "must be first, latest or a time");
+    }
+
+    static void reset(String text) {
+        require(text.matches("[^@]+@[0-9]{1,18}"), "is written by: hadron connector reset");
+        start(text.substring(0, text.indexOf('@')));
+    }
+
+    static void stage(String text) {
+        String[] parts = text.split("/", -1);
+        require(parts.length == 2, "must be PIPELINE/STAGE");
+        NAME.check(parts[0]);
+        NAME.check(parts[1]);
+    }
+
+    static void zone(String text) {
+        try {
+            var _ = ZoneId.of(text);
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException("must be a zone such as UTC or Europe/Berlin", e);
+        }
+    }
+
+    /** A path with an optional query, which stays below an account's endpoint. */
+    static void httpPath(String text) {
+        URI uri = uri(text);
+        require(
+                uri.getScheme() == null
+                        && !text.startsWith("//")
+                        && uri.getFragment() == null
+                        && !List.of(uri.getPath().split("[/\\\\;]", -1)).contains(".."),
+                "must stay below the endpoint of the account: no host, no .. and no #");
+    }
+
+    static void endpoint(String text) {
+        require(text.matches("[!-~]+"), "must be an address in ASCII, without spaces");
+        require(
+                !text.matches("[^?]*@.*"),
+                "must hold no user or password; name their files in spec.secrets");
+        require(!text.matches("(?i)https?:.*") || uri(text).getAuthority() != null, "has no host");
+    }
+
+    private static URI uri(String text) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(
+                    "is not valid in a URL: "
+                            + e.getReason()
+                            + " at position "
+                            + (e.getIndex() + 1),
+                    e);
+        }
+    }
+
+    private static void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.hadron.ddl;
+
+import io.hadron.core.model.CodeRef;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.WorkSpec;
+import io.hadron.ddl.BuiltInTypes.Trait;
+import io.hadron.ddl.BuiltInTypes.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the spec of a connector, job, account or plugin. */
+final class WorkFields {
+    private static final int MAX_PARALLEL = 10_000;
+    private static final int MAX_ATTEMPTS = 1_000;
+
+    private final Kind kind;
+    private final FieldReader spec;
+    private final SortedMap<String, String> texts = new TreeMap<>();
+    private final TextFields fields;
+
+    private WorkFields(Kind kind, FieldReader spec) {
+        this.kind = kind;
+        this.spec = spec;
+        this.fields = new TextFields(spec, "", texts);
+    }
+
+    static WorkSpec read(Kind kind, FieldReader spec) {
+        WorkFields read = new WorkFields(kind, spec);
+        switch (kind) {
+            case CONNECTOR -> read.connector();
+            case JOB -> read.job();
+            case ACCOUNT -> read.account();
+            case PLUGIN -> read.plugin();
+            case NAMESPACE, STREAM, GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER ->
+                    throw new IllegalArgumentException("not a kind of workers: " + kind);
+        }
+        return new WorkSpec(kind, read.texts);
+    }
+
+    private void connector() {
+        Type source = type("source");
+        Type sink = type("sink");
+        fields.optional("stage", ValueRule::stage);
+        Type run = type("run");
+        fields.optional("input", ValueRule.NAME);
+        fields.optional("ordering", ValueRule.word("none", "key"));
+        fields.optional("reset", ValueRule::reset);
+        common();
+        settings("config", source != null ? source : sink);
+        if (spec.has("source")) {
+            spec.require("output");
+            refuse("a source", "sink", "stage", "run", "input", "ordering");
+        } else if (spec.has("sink")) {
+            spec.require("input");
+            refuse("a sink", "stage", "run", "reset");
+        } else if (spec.has("stage") || spec.has("run")) {
+            spec.require("stage");
+            spec.require("run");
+            refuse("a stage handler", "input", "output", "ordering", "reset");
+        } else {
+            spec.require(spec.has("input") ? "sink" : "source");
+        }
+        if (source != null || sink != null) {
+            refuse("a built-in type", "settings");
+        }
+        settings("settings", run);
+    }
+
+    private void job() {
+        spec.require("run");
+        spec.require("source");
+        Type run = type("run");
+        TextFields config = settings("config", type("source"));
+        settings("settings", run);
+        common();
+        fields.optional("attempts", ValueRule.number(1, MAX_ATTEMPTS));
+        fields.optional("lock", ValueRule.NAME);
+        fields.optional("keep", ValueRule.duration("1s", "36500d"));
+        if ("delete".equals(texts.get("config.after"))) {
+            config.problem(
+                    "after",
+                    "a job cannot delete its input, since its tasks may be repeated",
+                    "remove it");
+        }
+    }
+
+    private void common() {
+        fields.optional("output", ValueRule.NAME);
+        fields.optional("account", ValueRule.NAME);
+        fields.optional("parallel", ValueRule.number(1, MAX_PARALLEL));
+        fields.optional("rate", ValueRule::rate);
+        fields.optional("timeout", ValueRule.duration("100ms", "7d"));
+        fields.section("workers")
+                .readEach(key -> value -> new Labels(new TreeMap<>(Map.of(key, value))));
+    }
+
+    private void account() {
+        fields.optional("endpoint", ValueRule::endpoint);
+        fields.optional("region", ValueRule.NAME);
+        fields.optional("credentials", ValueRule.word("secrets", "ambient"));
+        fields.optional("rate", ValueRule::rate);
+        fields.section("secrets").readEach(name -> file -> checkSecret(name, file));
+        fields.section("config").readFree(List.of());
+    }
+
+    /** The message omits the value, which may be the secret itself. */
+    private static void checkSecret(String name, String file) {
+        ValueRule.NAME.check(name);
+        if (Names.objectProblem(file) != null) {
+            throw new IllegalArgumentException(
+                    "must be the name of a file in the workers' --secrets, not the secret: 1 to 100 of a-z A-Z 0-9 - _ .");
+        }
+    }
+
+    private void plugin() {
+        fields.optional("sha256", CodeRef::checkVersion);
+        fields.optional("size", ValueRule.number(0, Integer.MAX_VALUE));
+        fields.optional("types", _ -> {});
+    }
+
+    /** Reads a field that names code. Returns null unless the code is built in. */
+    private @Nullable Type type(String field) {
+        fields.optional(field, CodeRef::parse);
+        String text = texts.get(field);
+        Type type = text == null ? null : BuiltInTypes.find(field, CodeRef.parse(text).name());
+        if (type == null) {
+            return null;
+        }
+        if (!type.traits().contains(kind == Kind.JOB ? Trait.FOR_JOBS : Trait.FOR_CONNECTORS)) {
+            spec.problem(
+                    field,
+                    "a " + kind + " cannot use " + type.name(),
+                    "use it in a " + (kind == Kind.JOB ? Kind.CONNECTOR : Kind.JOB));
+        } else if (type.traits().contains(Trait.NEEDS_ACCOUNT)) {
+            spec.require("account");
+        }
+        return type;
+    }
+
+    private TextFields settings(String name, @Nullable Type type) {
+        TextFields section = fields.section(name);
+        if (type == null) {
+            section.readFree(
+                    name.equals("config") && spec.has("source") ? BuiltInTypes.LISTING : List.of());
+        } else {
+            section.read(type.settings());
+            section.finish();
+        }
+        return section;
+    }
+
+    private void refuse(String role, String... names) {
+        for (String name : names) {
+            if (spec.has(name)) {
+                spec.problem(name, role + " does not have this field", "remove it");
+            }
+        }
+    }
+}
