@@ -22,11 +22,15 @@ import io.hadron.core.model.StreamType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the streams of the namespace {@code _hadron}, whose replicas follow the cluster's size. */
+/**
+ * Plans the streams of the namespace {@code _hadron}. Their replicas, and those of {@link Owned}
+ * streams, follow the cluster's size.
+ */
 public final class SystemStreams {
     public static final QualifiedName EVENTS = name("events");
     public static final QualifiedName AUDIT = name("audit");
@@ -73,7 +77,8 @@ public final class SystemStreams {
      * falls only when nodes are removed: a node that is down, cordoned or drained may return.
      */
     public static @Nullable ChangeSet adaptation(MetadataView view) {
-        return resized(view, now -> Math.max(possible(view), Math.min(now, view.nodes().size())));
+        int possible = possible(view);
+        return resized(view, now -> Math.max(possible, Math.min(now, view.nodes().size())));
     }
 
     /** Returns the change that fits the replicas to one node fewer, or null if they fit. */
@@ -81,13 +86,16 @@ public final class SystemStreams {
         return resized(view, now -> Math.clamp(view.nodes().size() - 1, 1, now));
     }
 
-    /** Returns true if a running, drained node holds replicas of system streams and of no other. */
+    /**
+     * Returns true if a running, drained node holds replicas of system or owned streams and of no
+     * other.
+     */
     public static boolean aloneKeep(MetadataView view, NodeId id) {
         NodeInfo node = view.node(id);
         if (node == null || !node.isUp() || node.mode() != NodeMode.DRAINING) {
             return false;
         }
-        List<ObjectId> own = all(view).stream().map(StreamInfo::id).toList();
+        Set<ObjectId> own = new TreeSet<>(all(view).stream().map(StreamInfo::id).toList());
         List<ControlGroup> held =
                 view.controlGroups().stream().filter(group -> group.isHeldBy(id)).toList();
         return !held.isEmpty() && held.stream().allMatch(group -> own.contains(group.stream()));
@@ -98,14 +106,8 @@ public final class SystemStreams {
         for (StreamInfo stream : all(view)) {
             StreamSpec now = stream.spec();
             int replicas = wanted.applyAsInt(now.replicas());
-            if (replicas != now.replicas()) {
-                var wish =
-                        new DesiredObject.StreamWish(
-                                now.type(),
-                                now.partitions(),
-                                replicas,
-                                now.retention(),
-                                now.maxRecordSize());
+            if (replicas != now.replicas() && changed.size() < ChangeSet.MAX_OBJECTS) {
+                var wish = DesiredObject.StreamWish.of(now.withReplicas(replicas));
                 changed.add(
                         new DesiredObject.DesiredStream(
                                 stream.name(), stream.meta().labels(), wish, Origin.NONE));
@@ -125,6 +127,9 @@ public final class SystemStreams {
                 found.add(stream);
             }
         }
+        view.streams().stream()
+                .filter(stream -> stream.name().name().isOwned())
+                .forEach(found::add);
         return found;
     }
 
