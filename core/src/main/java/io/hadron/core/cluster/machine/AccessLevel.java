@@ -10,17 +10,21 @@ import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.ProblemCode;
 import java.util.stream.Stream;
 
 /**
- * Finds commands that must not enter the log below feature level 8. An older node would stop at
- * them, or apply a namespace without its quota.
+ * Finds commands that must not enter the log below feature level 8 or 9. An older node would stop
+ * at them, or apply a namespace without its quota.
  */
 public final class AccessLevel {
     private AccessLevel() {}
 
     public static boolean isTooNew(MetadataView view, MetadataCommand command) {
+        if (isEarlyWork(view, command)) {
+            return true;
+        }
         return view.featureLevel() < FeatureLevel.ACCESS
                 && (command instanceof AccessCommand
                         || (command instanceof MetadataCommand.ApplyChangeSet apply
@@ -37,11 +41,28 @@ public final class AccessLevel {
         }
         return AccessEdits.rejected(
                 ProblemCode.NOT_AVAILABLE_YET,
-                "roles, users and tokens need feature level "
-                        + FeatureLevel.ACCESS
+                (isEarlyWork(view, command)
+                                ? "workers need feature level " + FeatureLevel.WORKERS
+                                : "roles, users and tokens need feature level "
+                                        + FeatureLevel.ACCESS)
                         + "; this cluster is at level "
                         + view.featureLevel(),
                 "raise the level with: hadron cluster upgrade");
+    }
+
+    private static boolean isEarlyWork(MetadataView view, MetadataCommand command) {
+        return view.featureLevel() < FeatureLevel.WORKERS
+                && command instanceof MetadataCommand.ApplyChangeSet apply
+                && namesWork(apply.changes());
+    }
+
+    private static boolean namesWork(ChangeSet changes) {
+        return Stream.of(
+                        changes.objects().stream().map(DesiredObject::ref),
+                        changes.deletes().stream(),
+                        changes.options().allowDataLoss().stream())
+                .flatMap(refs -> refs)
+                .anyMatch(ref -> ref.kind().isWork() || Owned.isOwned(ref.name()));
     }
 
     private static boolean usesAccess(ChangeSet changes) {

@@ -3,9 +3,11 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -31,12 +33,15 @@ final class PartitionQuotas {
         for (PlannedChange change : changes) {
             if (change.target() instanceof Target.NamespaceTarget wanted) {
                 setQuota(change.ref().namespaceName(), wanted.maxPartitions());
-            } else if (change.ref().kind() == Kind.STREAM) {
+            } else if (change.ref().kind().inNamespace()) {
                 growth.merge(change.ref().namespaceName(), added(state, change), Long::sum);
             }
         }
         if (!quotas.isEmpty()) {
             for (StreamInfo stream : state.streams()) {
+                if (stream.ref().name().equals(Owned.REPORTS)) {
+                    continue;
+                }
                 present.merge(
                         stream.name().namespace(), (long) stream.spec().partitions(), Long::sum);
             }
@@ -59,7 +64,10 @@ final class PartitionQuotas {
                                 ProblemCode.LIMIT_EXCEEDED,
                                 change.origin().of("spec.partitions"),
                                 change.ref() + ": " + excess,
-                                "use fewer partitions, delete a stream, or have spec.quota.partitions of the namespace raised"));
+                                (change.ref().kind().isWork()
+                                                ? "connectors, jobs and plugins own partitions too: delete one"
+                                                : "use fewer partitions, delete a stream")
+                                        + ", or have spec.quota.partitions of the namespace raised"));
             }
         }
         return List.copyOf(problems.values());
@@ -81,7 +89,16 @@ final class PartitionQuotas {
 
     /** The partitions that a change adds; negative if it removes some. */
     static long added(MetadataView state, PlannedChange change) {
-        if (change.ref().kind() != Kind.STREAM) {
+        if (change.ref().kind().isWork()) {
+            return (change.target() instanceof Target.WorkTarget next
+                            ? OwnedObjects.partitions(next.spec())
+                            : 0)
+                    - (state.object(change.ref()) instanceof WorkInfo now
+                            ? OwnedObjects.partitions(now.spec())
+                            : 0);
+        }
+        // Workers must be able to start in a full namespace.
+        if (change.ref().kind() != Kind.STREAM || change.ref().name().equals(Owned.REPORTS)) {
             return 0;
         }
         StreamInfo now = state.stream(change.ref().qualified());

@@ -77,6 +77,10 @@ final class PipelineRelations {
         }
     }
 
+    static boolean takesAll(PipelineSpec spec) {
+        return spec.triggers().isEmpty() || spec.triggers().contains(">");
+    }
+
     private static QualifiedName input(ObjectRef pipeline, PipelineSpec spec) {
         return pipeline.qualified().sibling(spec.input());
     }
@@ -153,7 +157,7 @@ final class PipelineRelations {
     private void checkEndless() {
         Map<QualifiedName, List<ObjectRef>> takesAll = new TreeMap<>();
         pipelines.forEach((ref, spec) -> {
-            if (spec.triggers().isEmpty() || spec.triggers().contains(">")) {
+            if (takesAll(spec)) {
                 takesAll.computeIfAbsent(input(ref, spec), _ -> new ArrayList<>()).add(ref);
             }
         });

@@ -61,6 +61,8 @@ final class Relations {
         }
         new PipelineRelations(state, planned, this::exists, problems).check();
         new AccessRelations(state, planned, this::exists, problems).check();
+        new WorkRelations(state, planned, this::exists, problems).check();
+        new WorkLimits(state, problems).check(planned.values());
         problems.addAll(new PartitionQuotas(state, planned.values()).problems());
         checkTotals();
     }
@@ -188,7 +190,7 @@ final class Relations {
         if (streamUsers == null) {
             SortedMap<ObjectRef, ObjectRef> users = new TreeMap<>();
             for (GroupInfo group : state.groups()) {
-                if (!planned.containsKey(group.ref())) {
+                if (!planned.containsKey(group.ref()) && !group.name().name().isOwned()) {
                     noteUser(users, group, group.spec().stream());
                     noteUser(users, group, group.spec().deadLetter());
                 }
@@ -212,6 +214,13 @@ final class Relations {
         for (PlannedChange change : planned.values()) {
             partitions += PartitionQuotas.added(state, change);
             namespaces += added(change, Kind.NAMESPACE);
+            String input =
+                    change.target() instanceof Target.WorkTarget work ? work.spec().input() : null;
+            if (input != null
+                    && (change.action() == ChangeAction.CREATE
+                            || change.action() == ChangeAction.REPLACE)) {
+                newGroups.merge(QualifiedName.of(change.ref().namespace(), input), 1, Integer::sum);
+            }
             if (change.target() instanceof Target.GroupTarget(var labels, GroupSpec spec)
                     && change.action() != ChangeAction.CHANGE
                     && change.action() != ChangeAction.NONE) {

@@ -9,6 +9,7 @@ import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.SessionInfo;
 import io.hadron.core.model.TokenInfo;
 import io.hadron.core.model.UserInfo;
+import io.hadron.core.model.WorkSpec;
 import java.util.Collection;
 import java.util.List;
 
@@ -103,6 +104,10 @@ public final class AccessLimits {
             sum += bytes(List.of(mapping.claim(), mapping.value(), mapping.role()));
         }
         return sum;
+    }
+
+    public static long bytes(WorkSpec spec) {
+        return ENTRY_BYTES + bytes(spec.fields().keySet()) + bytes(spec.fields().values());
     }
 
     public static long bytes(Labels labels) {

@@ -1,0 +1,222 @@
+package io.hadron.core.cluster.planner;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
+import io.hadron.core.model.CodeRef;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Place;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.WorkSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the references of connectors and jobs, in the state after the change set. */
+final class WorkRelations {
+    private final MetadataView state;
+    private final Map<ObjectRef, PlannedChange> planned;
+    private final Predicate<ObjectRef> exists;
+    private final List<Problem> problems;
+    private final SortedMap<ObjectRef, WorkSpec> work = new TreeMap<>();
+    private final SortedMap<ObjectRef, PipelineSpec> pipelines = new TreeMap<>();
+
+    /** The users of each object that the change set takes away. */
+    private final SortedMap<ObjectRef, SortedSet<ObjectRef>> users = new TreeMap<>();
+
+    WorkRelations(
+            MetadataView state,
+            Map<ObjectRef, PlannedChange> planned,
+            Predicate<ObjectRef> exists,
+            List<Problem> problems) {
+        this.state = state;
+        this.planned = planned;
+        this.exists = exists;
+        this.problems = problems;
+        state.work().forEach(info -> work.put(info.ref(), info.spec()));
+        state.pipelines().forEach(info -> pipelines.put(info.ref(), info.spec()));
+        for (PlannedChange change : planned.values()) {
+            if (change.target() instanceof Target.WorkTarget wanted) {
+                work.put(change.ref(), wanted.spec());
+            } else if (change.target() instanceof Target.PipelineTarget wanted) {
+                pipelines.put(change.ref(), wanted.spec());
+            } else {
+                work.remove(change.ref());
+                pipelines.remove(change.ref());
+            }
+        }
+    }
+
+    void check() {
+        if (work.isEmpty()) {
+            return;
+        }
+        work.forEach(this::checkReferences);
+        users.forEach(this::inUse);
+        checkLoops();
+    }
+
+    private void checkReferences(ObjectRef user, WorkSpec spec) {
+        require(user, spec.input() == null ? "config.stream" : "input", Kind.STREAM, spec.reads());
+        require(user, "output", Kind.STREAM, spec.output());
+        require(user, "account", Kind.ACCOUNT, spec.account());
+        require(user, "stage", Kind.PIPELINE, spec.pipeline());
+        checkStage(user, spec);
+        // A plugin need not exist, since workers also load local jars.
+        for (String field : WorkSpec.CODE_FIELDS) {
+            CodeRef code = spec.code(field);
+            if (code != null) {
+                noteUse(user, sibling(user, Kind.PLUGIN, code.name()));
+            }
+        }
+    }
+
+    private void require(ObjectRef user, String field, Kind kind, @Nullable String name) {
+        if (name == null) {
+            return;
+        }
+        ObjectRef used = sibling(user, kind, name);
+        if (planned.containsKey(user) && !exists.test(used)) {
+            problems.add(
+                    new Problem(
+                            kind == Kind.STREAM
+                                    ? ProblemCode.UNKNOWN_STREAM
+                                    : ProblemCode.INVALID_VALUE,
+                            place(user, field),
+                            user + ": " + field + " names " + used + ", which does not exist",
+                            "create it in the same change set, or correct the name"));
+        } else {
+            noteUse(user, used);
+        }
+    }
+
+    private void noteUse(ObjectRef user, ObjectRef used) {
+        PlannedChange change = planned.get(used);
+        if (change != null
+                && (change.action() == ChangeAction.DELETE
+                        || (change.action() == ChangeAction.REPLACE
+                                && used.kind() == Kind.STREAM
+                                && state.object(user) != null))) {
+            users.computeIfAbsent(used, _ -> new TreeSet<>()).add(user);
+        }
+    }
+
+    private void inUse(ObjectRef used, SortedSet<ObjectRef> all) {
+        problems.add(
+                new Problem(
+                        ProblemCode.IN_USE,
+                        place(used, "type"),
+                        used
+                                + " cannot be "
+                                + (exists.test(used) ? "replaced: " : "deleted: ")
+                                + all.getFirst()
+                                + (all.size() == 1
+                                        ? " needs it"
+                                        : " and " + (all.size() - 1) + " more need it"),
+                        "first change or delete the connectors, and delete the jobs, also ended ones"));
+    }
+
+    private void checkStage(ObjectRef user, WorkSpec spec) {
+        String name = spec.pipeline();
+        String stage = spec.stageName();
+        if (name == null || stage == null) {
+            return;
+        }
+        ObjectRef ref = sibling(user, Kind.PIPELINE, name);
+        PipelineSpec pipeline = pipelines.get(ref);
+        if (pipeline == null || pipeline.stageIndex(stage) >= 0) {
+            return;
+        }
+        problems.add(
+                planned.containsKey(user)
+                        ? new Problem(
+                                ProblemCode.UNKNOWN_STAGE,
+                                place(user, "stage"),
+                                user + ": " + ref + " has no stage " + stage,
+                                "its stages are "
+                                        + String.join(
+                                                ", ",
+                                                pipeline.stages().stream()
+                                                        .map(StageSpec::name)
+                                                        .toList()))
+                        : new Problem(
+                                ProblemCode.IN_USE,
+                                place(ref, "stages"),
+                                ref + " cannot lose the stage " + stage + ": " + user + " needs it",
+                                "delete or change the connector first"));
+    }
+
+    /** A job ends, and a trigger may end a loop, so neither is a part of one. */
+    private void checkLoops() {
+        SortedMap<ObjectRef, List<ObjectRef>> feeds = new TreeMap<>();
+        work.forEach((ref, spec) -> {
+            String input = spec.reads();
+            String output = spec.output();
+            if (input != null
+                    && output != null
+                    && (ref.kind() == Kind.CONNECTOR || input.equals(output))) {
+                link(feeds, input, ref, List.of(sibling(ref, Kind.STREAM, output)));
+            }
+        });
+        pipelines.forEach((ref, spec) -> {
+            if (PipelineRelations.takesAll(spec)) {
+                link(
+                        feeds,
+                        spec.input().value(),
+                        ref,
+                        spec.stages().stream()
+                                .flatMap(stage -> stage.outputs().stream())
+                                .map(output -> ObjectRef.stream(output.stream()))
+                                .toList());
+            }
+        });
+        for (List<ObjectRef> ring : Rings.in(feeds)) {
+            if (ring.stream().anyMatch(work::containsKey)) {
+                Place place =
+                        ring.stream()
+                                .filter(ref ->
+                                        ref.kind() != Kind.STREAM && planned.containsKey(ref))
+                                .findFirst()
+                                .map(ref -> place(ref, "output"))
+                                .orElse(Place.NONE);
+                problems.add(
+                        new Problem(
+                                ProblemCode.INVALID_VALUE,
+                                place,
+                                "records would run in a loop: "
+                                        + String.join(
+                                                " -> ",
+                                                ring.stream().map(ObjectRef::toString).toList()),
+                                "write the output to another stream"));
+            }
+        }
+    }
+
+    private static void link(
+            Map<ObjectRef, List<ObjectRef>> feeds,
+            String input,
+            ObjectRef reader,
+            List<ObjectRef> outputs) {
+        feeds.computeIfAbsent(sibling(reader, Kind.STREAM, input), _ -> new ArrayList<>())
+                .add(reader);
+        feeds.put(reader, outputs);
+    }
+
+    private Place place(ObjectRef ref, String field) {
+        PlannedChange change = planned.get(ref);
+        return change == null ? Place.NONE : change.origin().of("spec." + field);
+    }
+
+    private static ObjectRef sibling(ObjectRef ref, Kind kind, String name) {
+        return new ObjectRef(kind, ref.namespace(), name);
+    }
+}
