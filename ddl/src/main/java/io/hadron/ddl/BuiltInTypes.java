@@ -22,7 +22,7 @@ public final class BuiltInTypes {
     /**
      * @param field the field that names the type: source, sink or run
      */
-    record Type(String field, String name, Set<Trait> traits, List<Setting> settings) {}
+    record BuiltIn(String field, String name, Set<Trait> traits, List<Setting> settings) {}
 
     enum Trait {
         FOR_CONNECTORS,
@@ -84,7 +84,7 @@ public final class BuiltInTypes {
                     optional("cloudEvents.source", TEXT),
                     optional("cloudEvents.contentType", TEXT));
 
-    private static final List<Type> ALL =
+    private static final List<BuiltIn> ALL =
             List.of(
                     source("directory", Set.of(Trait.FOR_CONNECTORS, Trait.FOR_JOBS), FILES),
                     source("s3", Set.of(Trait.values()), plus(FILES, required("bucket", TEXT))),
@@ -113,7 +113,7 @@ public final class BuiltInTypes {
                             optional("flush", duration("1ms", "1h"))),
                     sink("sqs", required("queue", TEXT)),
                     sink("kafka", required("topic", TEXT)),
-                    new Type(
+                    new BuiltIn(
                             "run",
                             "wordcount",
                             JOBS,
@@ -123,26 +123,26 @@ public final class BuiltInTypes {
 
     /** Returns the types for one of the fields source, sink and run. */
     public static List<String> names(String field) {
-        return ALL.stream().filter(type -> type.field().equals(field)).map(Type::name).toList();
+        return ALL.stream().filter(type -> type.field().equals(field)).map(BuiltIn::name).toList();
     }
 
     public static boolean contains(String name) {
         return ALL.stream().anyMatch(type -> type.name().equals(name));
     }
 
-    static @Nullable Type find(String field, String name) {
+    static @Nullable BuiltIn find(String field, String name) {
         return ALL.stream()
                 .filter(type -> type.field().equals(field) && type.name().equals(name))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static Type source(String name, Set<Trait> traits, List<Setting> settings) {
-        return new Type("source", name, traits, settings);
+    private static BuiltIn source(String name, Set<Trait> traits, List<Setting> settings) {
+        return new BuiltIn("source", name, traits, settings);
     }
 
-    private static Type sink(String name, Setting... settings) {
-        return new Type("sink", name, REMOTE, List.of(settings));
+    private static BuiltIn sink(String name, Setting... settings) {
+        return new BuiltIn("sink", name, REMOTE, List.of(settings));
     }
 
     private static Setting required(String name, ValueRule rule) {

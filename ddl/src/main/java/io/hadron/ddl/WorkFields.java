@@ -5,8 +5,8 @@ import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.WorkSpec;
+import io.hadron.ddl.BuiltInTypes.BuiltIn;
 import io.hadron.ddl.BuiltInTypes.Trait;
-import io.hadron.ddl.BuiltInTypes.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -43,10 +43,10 @@ final class WorkFields {
     }
 
     private void connector() {
-        Type source = type("source");
-        Type sink = type("sink");
+        BuiltIn source = type("source");
+        BuiltIn sink = type("sink");
         fields.optional("stage", ValueRule::stage);
-        Type run = type("run");
+        BuiltIn run = type("run");
         fields.optional("input", ValueRule.NAME);
         fields.optional("ordering", ValueRule.word("none", "key"));
         fields.optional("reset", ValueRule::reset);
@@ -74,7 +74,7 @@ final class WorkFields {
     private void job() {
         spec.require("run");
         spec.require("source");
-        Type run = type("run");
+        BuiltIn run = type("run");
         TextFields config = settings("config", type("source"));
         settings("settings", run);
         common();
@@ -124,10 +124,10 @@ final class WorkFields {
     }
 
     /** Reads a field that names code. Returns null unless the code is built in. */
-    private @Nullable Type type(String field) {
+    private @Nullable BuiltIn type(String field) {
         fields.optional(field, CodeRef::parse);
         String text = texts.get(field);
-        Type type = text == null ? null : BuiltInTypes.find(field, CodeRef.parse(text).name());
+        BuiltIn type = text == null ? null : BuiltInTypes.find(field, CodeRef.parse(text).name());
         if (type == null) {
             return null;
         }
@@ -142,7 +142,7 @@ final class WorkFields {
         return type;
     }
 
-    private TextFields settings(String name, @Nullable Type type) {
+    private TextFields settings(String name, @Nullable BuiltIn type) {
         TextFields section = fields.section(name);
         if (type == null) {
             section.readFree(

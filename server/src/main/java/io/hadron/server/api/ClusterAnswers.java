@@ -60,7 +60,9 @@ final class ClusterAnswers {
         }
         if (request.getStreamsCount() == 0) {
             view.streams().stream()
-                    .filter(stream -> !SystemStreams.contains(stream.name()))
+                    .filter(stream ->
+                            !SystemStreams.contains(stream.name())
+                                    && !stream.name().name().isOwned())
                     .filter(stream ->
                             !request.getConsumed()
                                     || !view.controlGroupsOf(ControlGroupKind.SCC, stream.id())

@@ -77,6 +77,7 @@ final class GroupAnswers {
             String namespace = group.name().namespace().value();
             // The right comes first, or the time would tell whether a hidden name exists.
             if (guard.shows(group)
+                    && !group.name().name().isOwned()
                     && (request.getNamespace().isEmpty()
                             || request.getNamespace().equals(namespace))) {
                 response.addGroups(info(group));

@@ -31,6 +31,7 @@ public final class SystemStreamUse {
     private final Commands commands;
     private final ServingWatch serving;
     private final ProducerIds producerIds;
+    private final ReportStreams reports;
     private final ReentrantLock creating = new ReentrantLock();
     private volatile Supplier<CompletableFuture<?>> firstRecords =
             () -> CompletableFuture.completedFuture(true);
@@ -45,6 +46,7 @@ public final class SystemStreamUse {
         this.commands = commands;
         this.serving = serving;
         this.producerIds = new ProducerIds(commands);
+        this.reports = new ReportStreams(metadata, fresh, commands, serving);
     }
 
     /**
@@ -64,6 +66,9 @@ public final class SystemStreamUse {
 
     /** Has the streams ready if an allowed request names one of them. */
     void before(Object request) throws RequestFailure, InterruptedException {
+        if (request instanceof MetadataRequest asked) {
+            reports.create(asked.getStreamsList());
+        }
         if (namesOne(request)) {
             create();
             var _ = firstRecords.get().join();
@@ -90,7 +95,7 @@ public final class SystemStreamUse {
             return;
         }
         // Outside the lock: without a cluster controller all callers fail side by side.
-        requireLevel(fresh.fresh());
+        requireLevel(fresh.fresh(), "the streams events, audit and metrics", FeatureLevel.ACCESS);
         creating.lockInterruptibly();
         try {
             String problem = "";
@@ -130,13 +135,14 @@ public final class SystemStreamUse {
                 ErrorCode.UNAVAILABLE, "the system streams cannot be created: " + problem);
     }
 
-    private static void requireLevel(MetadataView view) throws RequestFailure {
-        if (view.featureLevel() < FeatureLevel.ACCESS) {
+    static void requireLevel(MetadataView view, String subject, int level) throws RequestFailure {
+        if (view.featureLevel() < level) {
             throw new RequestFailure(
                     Failures.builder(
                                     ErrorCode.NOT_AVAILABLE_YET,
-                                    "the streams events, audit and metrics need feature level "
-                                            + FeatureLevel.ACCESS
+                                    subject
+                                            + " need feature level "
+                                            + level
                                             + "; the cluster is at level "
                                             + view.featureLevel())
                             .setAdvice("Upgrade all nodes, then run: hadron cluster upgrade")

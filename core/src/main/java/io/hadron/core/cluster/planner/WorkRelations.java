@@ -27,7 +27,7 @@ final class WorkRelations {
     private final Map<ObjectRef, PlannedChange> planned;
     private final Predicate<ObjectRef> exists;
     private final List<Problem> problems;
-    private final SortedMap<ObjectRef, WorkSpec> work = new TreeMap<>();
+    private final Map<ObjectRef, WorkSpec> work = new TreeMap<>();
     private final SortedMap<ObjectRef, PipelineSpec> pipelines = new TreeMap<>();
 
     /** The users of each object that the change set takes away. */
