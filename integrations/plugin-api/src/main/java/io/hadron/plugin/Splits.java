@@ -5,4 +5,10 @@ package io.hadron.plugin;
 public interface Splits {
     /** Adds a split. An id of an earlier listing is ignored. */
     void add(Split split);
+
+    /**
+     * Tells that the listing has passed an entry without adding it. The {@code timeout} counts from
+     * the last entry, so a long listing is not taken for a hung one.
+     */
+    default void skip() {}
 }

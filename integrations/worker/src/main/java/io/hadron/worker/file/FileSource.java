@@ -69,6 +69,7 @@ public final class FileSource implements Source {
             if (objection == null) {
                 found.add(FileSplits.of(file));
             } else {
+                found.skip();
                 leftOut.merge(objection, 1L, Long::sum);
             }
         });

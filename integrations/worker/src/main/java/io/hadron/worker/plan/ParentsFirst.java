@@ -15,14 +15,22 @@ final class ParentsFirst implements Splits {
     private static final int MAX_CHILDREN = 100_000;
 
     private final Splits next;
+    private final Runnable alive;
     private final Map<String, Split> children = new LinkedHashMap<>();
 
-    ParentsFirst(Splits next) {
+    ParentsFirst(Splits next, Runnable alive) {
+        this.alive = alive;
         this.next = next;
     }
 
     @Override
+    public void skip() {
+        alive.run();
+    }
+
+    @Override
     public void add(Split split) {
+        alive.run();
         if (split.after().isEmpty()) {
             next.add(split);
         } else if (children.size() < MAX_CHILDREN) {

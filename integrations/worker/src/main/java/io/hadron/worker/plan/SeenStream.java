@@ -81,13 +81,14 @@ public final class SeenStream implements AutoCloseable {
      * @throws Full above the limit. Fewer than a thousand further splits may be stored by then
      */
     public void list(Source source, Runnable alive) throws Exception {
+        list(source::list, alive);
+    }
+
+    void list(Lister source, Runnable alive) throws Exception {
         KnownIds known = Objects.requireNonNullElseGet(cache.getAndSet(null), KnownIds::new);
         try (Listing listing = new Listing(known)) {
-            ParentsFirst ordered = new ParentsFirst(listing);
-            source.list(split -> {
-                alive.run();
-                ordered.add(split);
-            });
+            ParentsFirst ordered = new ParentsFirst(listing, alive);
+            source.list(ordered);
             ordered.finish(listing::flush);
             listing.flush();
             boolean mostlyGone = known.size() > 2 * listing.listed + CHUNK_SPLITS;
