@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The OutTable stream that holds each listed split once. A listing needs no transaction: the stream
  * drops known ids, so any worker may repeat any part of it. Thread-safe.
  */
-public final class SeenStream implements AutoCloseable {
+final class SeenStream implements AutoCloseable {
     private static final String SPLIT = "split:";
     private static final int CHUNK_SPLITS = 1_000;
     private static final int CHUNK_BYTES = 512 << 10;
@@ -42,7 +42,7 @@ public final class SeenStream implements AutoCloseable {
     private static final long SAFE_IDS = Dedupe.MAX_IDS - 10L * CHUNK_SPLITS;
 
     /** The stream has more ids than allowed. */
-    public static final class Full extends Fatal {
+    static final class Full extends Fatal {
         Full(long limit) {
             super(
                     "The source has listed more than "
@@ -52,10 +52,10 @@ public final class SeenStream implements AutoCloseable {
     }
 
     /** A split and its offset in the stream. */
-    public record Listed(long offset, Split split) {}
+    record Listed(long offset, Split split) {}
 
     /** Splits in the order of their listing. The next page starts at the offset {@code next}. */
-    public record Page(List<Listed> splits, long next, boolean atEnd) {}
+    record Page(List<Listed> splits, long next) {}
 
     private final HadronClient client;
     private final String stream;
@@ -68,7 +68,7 @@ public final class SeenStream implements AutoCloseable {
      * The stream's name includes its namespace. The id {@code plan} does not count towards {@code
      * maxIds}.
      */
-    public SeenStream(HadronClient client, String stream, long maxIds) {
+    SeenStream(HadronClient client, String stream, long maxIds) {
         this.client = client;
         this.stream = stream;
         this.maxIds = Math.min(maxIds, SAFE_IDS);
@@ -80,10 +80,6 @@ public final class SeenStream implements AutoCloseable {
      * @param alive runs for each listed split, and may throw to end the listing
      * @throws Full above the limit. Fewer than a thousand further splits may be stored by then
      */
-    public void list(Source source, Runnable alive) throws Exception {
-        list(source::list, alive);
-    }
-
     void list(Lister source, Runnable alive) throws Exception {
         KnownIds known = Objects.requireNonNullElseGet(cache.getAndSet(null), KnownIds::new);
         try (Listing listing = new Listing(known)) {
@@ -97,7 +93,7 @@ public final class SeenStream implements AutoCloseable {
     }
 
     /** The number of ids that the stream remembers, also those that name no split. */
-    public long count() {
+    private long count() {
         int slash = stream.indexOf('/');
         ObjectRef ref =
                 new ObjectRef("Stream", stream.substring(0, slash), stream.substring(slash + 1));
@@ -112,7 +108,7 @@ public final class SeenStream implements AutoCloseable {
     }
 
     /** Reads up to 4 MiB of splits. The page ends early at an open transaction. */
-    public Page read(long from, int maxSplits) {
+    Page read(long from, int maxSplits) {
         List<Listed> splits = new ArrayList<>();
         try (Reader reader = CatchUp.open(client, stream, from)) {
             long bytes = 0;
@@ -128,8 +124,8 @@ public final class SeenStream implements AutoCloseable {
                     bytes += value.length;
                 }
             }
-            boolean atEnd = reader.caughtUp();
-            return new Page(splits, Math.max(from, reader.position(0)), atEnd);
+            
+            return new Page(splits, Math.max(from, reader.position(0)));
         }
     }
 
