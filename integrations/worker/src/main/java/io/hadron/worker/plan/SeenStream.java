@@ -12,7 +12,6 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Dedupe;
 import io.hadron.operations.work.CatchUp;
 import io.hadron.plugin.Fatal;
-import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
 import io.hadron.plugin.Splits;
 import java.time.Duration;
@@ -124,7 +123,7 @@ final class SeenStream implements AutoCloseable {
                     bytes += value.length;
                 }
             }
-            
+
             return new Page(splits, Math.max(from, reader.position(0)));
         }
     }
