@@ -2,6 +2,7 @@ package io.hadron.worker;
 
 import io.hadron.client.HadronClient;
 import io.hadron.core.model.CodeRef;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.operations.plugin.Use;
 import io.hadron.operations.work.Document;
@@ -10,15 +11,21 @@ import io.hadron.plugin.Factory;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.FileStore;
 import io.hadron.plugin.Source;
+import io.hadron.plugin.SourceFactory;
 import io.hadron.plugin.StageFactory;
 import io.hadron.plugin.Start;
+import io.hadron.worker.changes.ChangesTasks;
 import io.hadron.worker.context.Scope;
 import io.hadron.worker.context.Site;
 import io.hadron.worker.file.FileSource;
 import io.hadron.worker.host.Opener;
 import io.hadron.worker.load.Catalog;
 import io.hadron.worker.load.Code;
+import io.hadron.worker.plan.FirstPlan;
+import io.hadron.worker.source.SourceTasks;
+import io.hadron.worker.source.Starts;
 import io.hadron.worker.stage.StageService;
+import io.hadron.worker.turn.Lazy;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +55,16 @@ final class Types implements Opener, Site.Parts, AutoCloseable {
             StageFactory stages = (StageFactory) factory(scope, Use.STAGE, spec.run());
             return new Serves(new StageService(scope, stages.open(scope.context())), true);
         }
+        if (scope.document().owns(Owned.TABLE)) {
+            FirstPlan.publish(scope.client(), scope.document());
+            return new Tasks(new ChangesTasks(scope));
+        }
+        if (scope.document().owns(Owned.PROGRESS)
+                && factory(scope, Use.SOURCE, spec.source()) instanceof SourceFactory sources) {
+            FirstPlan.publish(scope.client(), scope.document());
+            return new Tasks(
+                    new SourceTasks(scope, new Lazy<>(() -> sources.open(scope.context()))));
+        }
         throw new Refusal(new Fatal("This worker has no code for the document."));
     }
 
@@ -72,7 +89,7 @@ final class Types implements Opener, Site.Parts, AutoCloseable {
 
     @Override
     public Start start(Document document) {
-        return Start.FIRST;
+        return Starts.of(document);
     }
 
     @Override

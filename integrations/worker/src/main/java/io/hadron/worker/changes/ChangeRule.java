@@ -1,0 +1,130 @@
+package io.hadron.worker.changes;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a JSON record with the last one of its id. A dot in a field's name leads into a nested
+ * object.
+ */
+final class ChangeRule {
+    private static final ObjectMapper JSON =
+            new ObjectMapper()
+                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    enum Verdict {
+        /** The revision is not newer. */
+        STALE,
+        /** The revision is newer, and the watched fields are equal. */
+        UNCHANGED,
+        CHANGED
+    }
+
+    /** The message completes a sentence about the record, and quotes none of its content. */
+    static final class Unreadable extends Exception {
+        Unreadable(String message) {
+            super(message);
+        }
+    }
+
+    private final String id;
+    private final String revision;
+    private final RevisionFormat format;
+    private final List<String> watched;
+
+    /** Without names in {@code changed}, each newer revision is a change. */
+    ChangeRule(String id, String revision, RevisionFormat format, String changed) {
+        this.id = id;
+        this.revision = revision;
+        this.format = format;
+        watched =
+                Stream.of(changed.split(",", -1))
+                        .map(String::strip)
+                        .filter(name -> !name.isEmpty())
+                        .sorted()
+                        .toList();
+    }
+
+    byte[] rowOf(byte @Nullable [] value) throws Unreadable {
+        JsonNode record;
+        StringBuilder fields = new StringBuilder();
+        try {
+            record = JSON.readTree(value == null ? new byte[0] : value);
+            for (String name : watched) {
+                canonical(field(record, name), fields.append(name).append('='));
+            }
+        } catch (IOException | NumberFormatException | ArithmeticException e) {
+            throw new Unreadable("is not JSON");
+        }
+        String key = scalar(record, id);
+        String normal = format.normal(scalar(record, revision));
+        if (normal == null) {
+            throw new Unreadable(
+                    "has a field '"
+                            + revision
+                            + "' that does not fit config.format: "
+                            + format.label());
+        }
+        return Rows.row(key, fields.toString(), normal);
+    }
+
+    Verdict judge(byte @Nullable [] last, byte[] row) {
+        if (last == null) {
+            return Verdict.CHANGED;
+        }
+        if (format.compare(Rows.revision(row), Rows.revision(last)) <= 0) {
+            return Verdict.STALE;
+        }
+        return !watched.isEmpty() && Rows.sameFields(last, row)
+                ? Verdict.UNCHANGED
+                : Verdict.CHANGED;
+    }
+
+    private static String scalar(JsonNode record, String name) throws Unreadable {
+        JsonNode field = field(record, name);
+        if (!field.isTextual() && !field.isNumber()) {
+            throw new Unreadable("has no text or number in the field '" + name + "'");
+        }
+        return field.asText();
+    }
+
+    private static JsonNode field(JsonNode record, String name) {
+        int dot = name.indexOf('.');
+        return dot < 0 || record.has(name)
+                ? record.path(name)
+                : field(record.path(name.substring(0, dot)), name.substring(dot + 1));
+    }
+
+    /** The order of an object's fields and the spelling of a number are no change. */
+    private static void canonical(JsonNode node, StringBuilder out) {
+        if (node.isObject()) {
+            out.append('{');
+            node.properties().stream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .forEach(field ->
+                            canonical(
+                                    field.getValue(),
+                                    out.append(field.getKey().length())
+                                            .append(':')
+                                            .append(field.getKey())));
+            out.append('}');
+        } else if (node.isArray()) {
+            out.append('[');
+            node.forEach(item -> canonical(item, out));
+            out.append(']');
+        } else {
+            out.append(
+                            node.isNumber()
+                                    ? node.decimalValue().stripTrailingZeros().toString()
+                                    : node.toString())
+                    .append(',');
+        }
+    }
+}
