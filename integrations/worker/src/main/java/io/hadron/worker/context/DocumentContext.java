@@ -3,11 +3,11 @@ package io.hadron.worker.context;
 import io.hadron.core.model.Kind;
 import io.hadron.operations.work.Document;
 import io.hadron.plugin.Context;
-import io.hadron.plugin.Fatal;
 import io.hadron.plugin.FileStore;
 import io.hadron.plugin.Settings;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.Start;
+import io.hadron.plugin.Unusable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class DocumentContext implements Context {
         String file = secretFiles.get(name);
         if (file == null) {
             Document named = scope.account();
-            throw new Fatal(
+            throw new Unusable(
                     "The secret "
                             + name
                             + " is missing. Name its file in spec.secrets of "
@@ -124,7 +124,7 @@ final class DocumentContext implements Context {
     public Path filesFolder() {
         Path folder = site.files();
         if (folder == null) {
-            throw new Fatal(
+            throw new Unusable(
                     "The worker "
                             + site.worker()
                             + " has no folder for files. Start it with --files DIR, or choose other workers in spec.workers.");

@@ -2,6 +2,7 @@ package io.hadron.worker.context;
 
 import io.hadron.core.model.FileText;
 import io.hadron.plugin.Fatal;
+import io.hadron.plugin.Unusable;
 import io.hadron.worker.report.Scrubber;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,6 +77,6 @@ public final class Secrets {
     }
 
     private static Fatal refused(String file, String problem) {
-        return new Fatal("The secret " + file + " " + problem);
+        return new Unusable("The secret " + file + " " + problem);
     }
 }

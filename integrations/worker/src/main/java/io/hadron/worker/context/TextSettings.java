@@ -1,8 +1,8 @@
 package io.hadron.worker.context;
 
 import io.hadron.core.model.DurationText;
-import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Settings;
+import io.hadron.plugin.Unusable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ public record TextSettings(String place, Map<String, String> all) implements Set
     public String text(String name) {
         String value = all.get(name);
         if (value == null) {
-            throw new Fatal("The setting " + name + " is missing. Add it to " + place + ".");
+            throw new Unusable("The setting " + name + " is missing. Add it to " + place + ".");
         }
         return value;
     }
@@ -43,7 +43,7 @@ public record TextSettings(String place, Map<String, String> all) implements Set
         try {
             return value == null ? fallback : parser.apply(value.strip());
         } catch (IllegalArgumentException e) {
-            throw new Fatal(
+            throw new Unusable(
                     "The setting "
                             + name
                             + " in "
