@@ -124,6 +124,8 @@ public final class OwnedObjects {
         boolean rate = part == Owned.RATE;
         boolean keyed = !rate && spec.keyOrdered();
         int inFlight = rate ? 1 : spec.sink() != null ? SINK_IN_FLIGHT : spec.parallel();
+        // A sink holds its window through an outage. The connection's heartbeat is its lease.
+        Duration lease = spec.sink() == null ? LEASE : null;
         return new GroupSpec(
                 part == Owned.INPUT
                         ? new ObjectName(Objects.requireNonNull(spec.input()))
@@ -133,7 +135,7 @@ public final class OwnedObjects {
                         inFlight,
                         DeliveryPolicy.MAX_DELIVERIES,
                         TAKEOVER,
-                        rate ? RATE_LEASE : LEASE,
+                        rate ? RATE_LEASE : lease,
                         keyed
                                 ? DeliveryPolicy.KEYED_OUTSTANDING
                                 : DeliveryPolicy.DEFAULT.maxOutstanding()),
