@@ -92,7 +92,10 @@ public final class BuiltInTypes {
                     source("kafka", REMOTE, List.of(required("topic", TEXT), START, POLL)),
                     source("sqs", REMOTE, List.of(required("queue", TEXT), POLL)),
                     source("http", REMOTE, List.of(HTTP_PATH, POLL)),
-                    source("tcp", LOCAL, LISTENER),
+                    source(
+                            "tcp",
+                            LOCAL,
+                            plus(LISTENER, optional("maxConnections", number(1, 100_000)))),
                     source("udp", LOCAL, LISTENER),
                     source("outbox", REMOTE, OUTBOX),
                     source(
@@ -105,7 +108,7 @@ public final class BuiltInTypes {
                                     optional("format", word("number", "text", "time", "version")),
                                     optional("changed", TEXT))),
                     source("stream", JOBS, List.of(required("stream", NAME))),
-                    sink("webhook", HTTP_PATH),
+                    sink("webhook", HTTP_PATH, optional("contentType", TEXT)),
                     sink(
                             "s3",
                             required("bucket", TEXT),
