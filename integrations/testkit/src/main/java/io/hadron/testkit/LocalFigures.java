@@ -53,7 +53,9 @@ final class LocalFigures implements TrafficObserver {
 
     private synchronized void add(ObjectId id, String counter, long count) {
         var stream = metadata.get().stream(id);
-        if (stream != null && !SystemStreams.contains(stream.name())) {
+        if (stream != null
+                && !SystemStreams.contains(stream.name())
+                && !stream.name().name().isOwned()) {
             totals.merge(counter, count, Long::sum);
             streams.computeIfAbsent(stream.ref().toString(), _ -> new HashMap<>(NOTHING))
                     .merge(counter, count, Long::sum);

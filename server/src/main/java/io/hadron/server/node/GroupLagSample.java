@@ -53,7 +53,8 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
         Map<GroupInfo, CompletableFuture<List<Lag>>> questions = new LinkedHashMap<>();
         MetadataView view = metadata.get();
         for (GroupInfo group : view.groups()) {
-            if (!isRedrive(view, group)) {
+            // Tasks and rate limits never run out, and each job would add series.
+            if (!isRedrive(view, group) && !group.spec().stream().isOwned()) {
                 questions.put(
                         group, ask(group, byStream.getOrDefault(group.streamId(), List.of())));
             }

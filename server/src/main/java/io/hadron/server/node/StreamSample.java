@@ -19,7 +19,7 @@ record StreamSample(Partitions partitions, Store store) implements Supplier<List
         Map<QualifiedName, HeldStream> streams = new HashMap<>();
         for (StreamController partition : partitions.all()) {
             PartitionPlace place = partition.place();
-            if (!SystemStreams.contains(place.name())) {
+            if (!SystemStreams.contains(place.name()) && !place.name().name().isOwned()) {
                 long bytes =
                         partition.isServing()
                                 ? store.bounds(partition.log().group()).sizeBytes()
