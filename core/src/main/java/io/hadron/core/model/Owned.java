@@ -51,6 +51,14 @@ public enum Owned {
         return word(kind) + "~" + owner + "~" + id + "~" + word(this);
     }
 
+    public boolean isStream() {
+        return this != INPUT;
+    }
+
+    public boolean isGroup() {
+        return this == INPUT || this == TASKS || this == RATE;
+    }
+
     /** Returns true if an object with this spec has the part. */
     public boolean belongsTo(WorkSpec spec) {
         boolean connector = spec.kind() == Kind.CONNECTOR;

@@ -85,9 +85,12 @@ final class SchemaAnswers {
                         request.getFilesList().stream().map(file -> file.getName()).toList()));
         return IdleQuotas.warn(
                 mode,
-                SchemaWire.plan(plan, consequences)
-                        .addAllProblems(SchemaWire.problems(problems))
-                        .build());
+                MissingPlugins.warn(
+                        view,
+                        plan,
+                        SchemaWire.plan(plan, consequences)
+                                .addAllProblems(SchemaWire.problems(problems))
+                                .build()));
     }
 
     /** The problems that the cluster controller does not look for. */
@@ -146,7 +149,10 @@ final class SchemaAnswers {
                                 .map(AppliedChange::ref)
                                 .toList(),
                         applied.version());
-                yield IdleQuotas.warn(mode, SchemaWire.applied(plan, consequences, applied));
+                yield IdleQuotas.warn(
+                        mode,
+                        MissingPlugins.warn(
+                                view, plan, SchemaWire.applied(plan, consequences, applied)));
             }
             case MetadataOutcome.Rejected rejected ->
                     throw SchemaWire.rejected(placed(rejected.problems(), plan));

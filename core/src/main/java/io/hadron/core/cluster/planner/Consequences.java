@@ -8,6 +8,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -90,7 +91,17 @@ public final class Consequences {
 
     private void removal(PlannedChange change, SchemaObject now) {
         switch (now) {
-            case SchemaObject.NamespaceInfo _, RoleInfo _, WorkInfo _ -> {}
+            case SchemaObject.NamespaceInfo _, RoleInfo _ -> {}
+            case WorkInfo work -> {
+                GroupInfo input = state.group(work.owned(Owned.INPUT));
+                if (input != null && backlogs.apply(input).unfinished() > 0) {
+                    warn(
+                            now,
+                            "at least "
+                                    + backlogs.apply(input).unfinished()
+                                    + " records of its input are not written");
+                }
+            }
             case IssuerInfo _ -> warn(now, "its sessions end, and its signed tokens are refused");
             case StreamInfo stream -> streamRemoval(change, stream);
             case GroupInfo _ -> {
@@ -150,6 +161,8 @@ public final class Consequences {
         } else if (now instanceof PipelineInfo pipeline
                 && target instanceof Target.PipelineTarget next) {
             pipelineChange(pipeline, next.spec());
+        } else if (now instanceof WorkInfo work && target instanceof Target.WorkTarget next) {
+            WorkChanges.warnings(work.spec(), next.spec()).forEach(text -> warn(now, text));
         }
     }
 

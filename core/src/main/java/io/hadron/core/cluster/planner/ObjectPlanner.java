@@ -53,11 +53,13 @@ final class ObjectPlanner {
     private static final int DEFAULT_REPLICAS = 3;
 
     private final MetadataView state;
+    private final PluginIndex plugins;
     private final ChangeSet.Options options;
     private final List<Problem> problems;
 
     ObjectPlanner(MetadataView state, ChangeSet.Options options, List<Problem> problems) {
         this.state = state;
+        this.plugins = new PluginIndex(state);
         this.options = options;
         this.problems = problems;
     }
@@ -275,7 +277,7 @@ final class ObjectPlanner {
 
     private Target workTarget(DesiredWork wish, @Nullable WorkInfo now) {
         requireLevel(wish, "kind", "this kind", FeatureLevel.WORKERS);
-        WorkSpec spec = WorkChanges.resolve(state, wish, now);
+        WorkSpec spec = WorkChanges.resolve(plugins, wish, now);
         if (now != null && spec.kind() == Kind.JOB && !spec.equals(now.spec())) {
             problem(
                     ProblemCode.ALREADY_EXISTS,

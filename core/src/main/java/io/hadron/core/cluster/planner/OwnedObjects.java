@@ -53,12 +53,12 @@ public final class OwnedObjects {
             if (!part.belongsTo(owner.spec())) {
                 continue;
             }
-            if (part != Owned.INPUT) {
+            if (part.isStream()) {
                 owned.put(
                         ObjectRef.stream(owner.owned(part)),
                         new Target.StreamTarget(Labels.NONE, stream(part, owner.spec(), replicas)));
             }
-            if (part == Owned.INPUT || part == Owned.TASKS || part == Owned.RATE) {
+            if (part.isGroup()) {
                 owned.put(
                         ObjectRef.group(owner.owned(part)),
                         new Target.GroupTarget(Labels.NONE, group(part, owner)));
@@ -73,7 +73,7 @@ public final class OwnedObjects {
 
     static long partitions(WorkSpec spec) {
         return Arrays.stream(Owned.values())
-                .filter(part -> part != Owned.INPUT && part.belongsTo(spec))
+                .filter(part -> part.isStream() && part.belongsTo(spec))
                 .count();
     }
 

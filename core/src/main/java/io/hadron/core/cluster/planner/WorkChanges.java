@@ -1,15 +1,14 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.model.CodeRef;
 import io.hadron.core.model.Kind;
-import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.WorkSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,10 +32,10 @@ public final class WorkChanges {
      * Adds the values that the cluster keeps for a document: versions of plugins, and the last
      * reset.
      */
-    static WorkSpec resolve(MetadataView state, DesiredWork wish, @Nullable WorkInfo now) {
+    static WorkSpec resolve(PluginIndex plugins, DesiredWork wish, @Nullable WorkInfo now) {
         WorkSpec spec = wish.spec();
         if (spec.kind() == Kind.JOB) {
-            return pinned(state, wish, now);
+            return pinned(plugins, wish, now);
         }
         if (now == null) {
             return spec;
@@ -49,21 +48,23 @@ public final class WorkChanges {
                 : spec;
     }
 
-    private static WorkSpec pinned(MetadataView state, DesiredWork job, @Nullable WorkInfo now) {
+    private static WorkSpec pinned(PluginIndex plugins, DesiredWork job, @Nullable WorkInfo now) {
         WorkSpec spec = job.spec();
         for (String field : WorkSpec.CODE_FIELDS) {
             CodeRef code = spec.code(field);
             if (code == null || code.sha256() != null) {
                 continue;
             }
+            List<WorkInfo> offers = plugins.offering(job.ref(), field, code.name());
             CodeRef stored = now == null ? null : now.spec().code(field);
             if (stored != null && stored.name().equals(code.name())) {
                 spec = spec.with(field, stored.toString());
-            } else if (state.object(new ObjectRef(Kind.PLUGIN, job.ref().namespace(), code.name()))
-                    instanceof WorkInfo plugin) {
+            } else if (offers.size() == 1) {
                 spec =
                         spec.with(
-                                field, new CodeRef(code.name(), plugin.spec().sha256()).toString());
+                                field,
+                                new CodeRef(code.name(), offers.getFirst().spec().sha256())
+                                        .toString());
             }
         }
         return spec;
@@ -101,6 +102,26 @@ public final class WorkChanges {
         return fields;
     }
 
+    /** Names the promises that a change in place breaks. */
+    static List<String> warnings(WorkSpec now, WorkSpec next) {
+        List<String> warnings = new ArrayList<>();
+        if (OwnedObjects.horizon(next).compareTo(OwnedObjects.horizon(now)) > 0) {
+            warnings.add("files beyond the old maxAge may be forgotten, and are then read again");
+        }
+        if (now.source() != null && !Objects.equals(now.account(), next.account())) {
+            warnings.add(
+                    "it keeps its checkpoints; if the new account has other data, use hadron connector reset");
+        }
+        if (now.source() != null && !Objects.equals(now.output(), next.output())) {
+            warnings.add(
+                    "the new output gets only input that was not read yet; for all of it, use hadron connector reset");
+        }
+        if (now.keyOrdered() != next.keyOrdered()) {
+            warnings.add("later records of a key may pass the records that the sink has reached");
+        }
+        return warnings;
+    }
+
     static List<String> lossOfDeletion(WorkSpec spec) {
         if (spec.kind() == Kind.JOB) {
             return List.of("the job's tasks and its result are lost");
@@ -110,6 +131,6 @@ public final class WorkChanges {
         }
         return spec.source() == null && spec.sink() == null
                 ? List.of()
-                : List.of("the connector's progress and its parked work are lost");
+                : List.of("its progress and its parked work are lost, so input may be read again");
     }
 }

@@ -9,6 +9,7 @@ import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the references of connectors and jobs, in the state after the change set. */
 final class WorkRelations {
     private final MetadataView state;
+    private final PluginIndex plugins;
     private final Map<ObjectRef, PlannedChange> planned;
     private final Predicate<ObjectRef> exists;
     private final List<Problem> problems;
@@ -39,6 +41,7 @@ final class WorkRelations {
             Predicate<ObjectRef> exists,
             List<Problem> problems) {
         this.state = state;
+        this.plugins = new PluginIndex(state);
         this.planned = planned;
         this.exists = exists;
         this.problems = problems;
@@ -75,7 +78,18 @@ final class WorkRelations {
         for (String field : WorkSpec.CODE_FIELDS) {
             CodeRef code = spec.code(field);
             if (code != null) {
-                noteUse(user, sibling(user, Kind.PLUGIN, code.name()));
+                notePlugins(user, code, plugins.offering(user, field, code.name()));
+            }
+        }
+    }
+
+    /** One of several plugins with a type may go, unless the user names its version. */
+    private void notePlugins(ObjectRef user, CodeRef code, List<WorkInfo> offers) {
+        boolean oneStays = offers.stream().map(WorkInfo::ref).anyMatch(exists);
+        String version = code.sha256();
+        for (WorkInfo plugin : offers) {
+            if (!oneStays || (version != null && version.equals(plugin.spec().sha256()))) {
+                noteUse(user, plugin.ref());
             }
         }
     }
