@@ -17,6 +17,7 @@ import io.hadron.operations.schema.ObjectOperations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -77,6 +78,19 @@ public final class DescribeCommand extends CliCommand {
             List<JsonNode> rows = new ArrayList<>();
             status.path("partitions").forEach(rows::add);
             out.append(horizon(node)).append('\n').append(PARTITIONS.render(rows));
+        }
+        status.path("owned")
+                .forEach(part -> out.append("  owns ").append(part.asText()).append('\n'));
+        String kind = node.path("kind").asText().toLowerCase(Locale.ROOT);
+        if (kind.equals("connector") || kind.equals("job")) {
+            out.append(
+                    "\nIts state: hadron "
+                            + kind
+                            + " describe "
+                            + namespace
+                            + "/"
+                            + node.path("name").asText()
+                            + "\n");
         }
         return out.toString();
     }

@@ -16,6 +16,8 @@ import io.hadron.operations.schema.ObjectOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -108,11 +110,34 @@ public final class GetCommand extends CliCommand {
                     spec.has("quota")
                             ? "at most " + spec.at("/quota/partitions").asText() + " partitions"
                             : "";
+            case "Connector", "Job", "Account", "Plugin" -> work(spec);
             case "Role" -> role(node);
             case "Issuer" ->
                     spec.path("issuer").asText() + ", audience " + spec.path("audience").asText();
             default -> "";
         };
+    }
+
+    private static String work(JsonNode spec) {
+        return Stream.of(
+                        "stage",
+                        "run",
+                        "source",
+                        "sink",
+                        "input",
+                        "output",
+                        "endpoint",
+                        "region",
+                        "rate",
+                        "sha256")
+                .filter(spec::has)
+                .map(field ->
+                        field
+                                + " "
+                                + spec.path(field)
+                                        .asText()
+                                        .replaceFirst("([0-9a-f]{12})[0-9a-f]{52}$", "$1"))
+                .collect(Collectors.joining(", "));
     }
 
     private static String role(JsonNode role) {

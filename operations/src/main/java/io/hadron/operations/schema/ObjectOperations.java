@@ -1,14 +1,17 @@
 package io.hadron.operations.schema;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Kind;
 import io.hadron.operations.Call;
 import io.hadron.operations.Suggestions;
 import io.hadron.operations.group.GroupJson;
 import io.hadron.operations.pipeline.PipelineJson;
+import io.hadron.operations.work.Documents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -65,6 +68,11 @@ public final class ObjectOperations {
                     "status",
                     PipelineJson.of(
                             call.admin().pipelines().describe(ref.namespace() + "/" + ref.name())));
+        } else if (Kind.of(ref.kind()).filter(Kind::isWork).isPresent()) {
+            ArrayNode owned = node.putObject("status").putArray("owned");
+            Documents.of(description.object())
+                    .ownedObjects()
+                    .forEach(part -> owned.add(part.toString()));
         } else {
             node.set("status", ObjectJson.status(description));
         }

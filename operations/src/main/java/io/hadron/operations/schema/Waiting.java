@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.work.Documents;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -104,7 +107,8 @@ public final class Waiting {
 
     /** Returns what is still missing; empty = the state is reached. */
     private String missing(ObjectRef ref) {
-        boolean exists = !call.admin().get(ref.kind(), ref.namespace(), ref.name()).isEmpty();
+        List<ObjectInfo> found = call.admin().get(ref.kind(), ref.namespace(), ref.name());
+        boolean exists = !found.isEmpty();
         if (wanted == WantedState.DELETED) {
             return exists ? "it exists" : "";
         }
@@ -122,6 +126,12 @@ public final class Waiting {
                             .unanswered()
                             .values()
                             .stream()
+                            .findFirst()
+                            .orElse("");
+            case "Connector", "Job", "Account", "Plugin" ->
+                    Documents.of(found.getFirst()).ownedObjects().stream()
+                            .map(this::missing)
+                            .filter(missing -> !missing.isEmpty())
                             .findFirst()
                             .orElse("");
             default -> "";

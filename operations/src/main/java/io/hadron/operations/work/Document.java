@@ -7,6 +7,9 @@ import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DdlRenderer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A stored connector, job, account or plugin.
@@ -47,6 +50,21 @@ public record Document(
     /** Returns {@code namespace/name} of the group that holds the pause and the lag. */
     public String group() {
         return owned(owns(Owned.INPUT) ? Owned.INPUT : Owned.TASKS);
+    }
+
+    /** Returns the owned streams, then the owned groups. */
+    public List<ObjectRef> ownedObjects() {
+        List<ObjectRef> streams = new ArrayList<>();
+        List<ObjectRef> groups = new ArrayList<>();
+        for (Owned part : Owned.values()) {
+            if (owns(part) && part.isStream()) {
+                streams.add(new ObjectRef("Stream", namespace, ownedName(part)));
+            }
+            if (owns(part) && part.isGroup()) {
+                groups.add(new ObjectRef("Group", namespace, ownedName(part)));
+            }
+        }
+        return Stream.concat(streams.stream(), groups.stream()).toList();
     }
 
     /** Returns the text that gives this object another spec. */

@@ -1,12 +1,17 @@
 package io.hadron.operations.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.operations.LocalCall;
+import io.hadron.operations.schema.ObjectOperations;
+import io.hadron.operations.schema.Waiting;
+import io.hadron.operations.schema.WantedState;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -86,6 +91,49 @@ class DocumentsTest {
         }
         CALL.client().applyYaml(account.yaml(spec));
         assertThat(documents.all().getFirst().spec()).isEqualTo(spec);
+    }
+
+    @Test
+    void anExportPlansNoChange() throws Exception {
+        Document inbox = apply("export", HOOK).all().get(1);
+        new Waiting(CALL, WantedState.READY)
+                .await(LocalCall.NAMES, "connector/export/hook", _ -> {});
+        var plan =
+                CALL.admin()
+                        .plan(
+                                ChangeSet.of(
+                                        "all",
+                                        ObjectOperations.documents(
+                                                ObjectOperations.list(CALL, "", "export"))));
+        assertThat(plan.changes()).hasSize(5).extracting(Change::action).containsOnly("none");
+        assertThat(ObjectOperations.describe(CALL, inbox.ref()).at("/status/owned/0").asText())
+                .isEqualTo("Stream/" + inbox.owned(Owned.TASKS));
+    }
+
+    @Test
+    void anOwnedStreamGoesOnlyWithItsOwner() {
+        Document inbox = apply("parts", HOOK).all().get(1);
+        ObjectRef tasks = inbox.ownedObjects().getFirst();
+        assertThatThrownBy(() -> CALL.admin().delete(List.of(tasks), true))
+                .hasMessageContaining("belongs to Connector/parts/inbox");
+        CALL.admin().delete(List.of(inbox.ref(), tasks), true);
+        assertThat(apply("parts", HOOK).all().getLast().id()).isGreaterThan(inbox.id());
+        assertThatThrownBy(() -> CALL.admin().delete(List.of(inbox.ref(), tasks), true))
+                .hasMessageContaining("does not exist");
+    }
+
+    @Test
+    void anUnknownTypePassesWithAWarning() {
+        var applied =
+                CALL.admin()
+                        .apply(
+                                ChangeSet.of(
+                                        "x.yaml",
+                                        "kind: Connector\nmetadata: {name: c}\nspec: {source: directroy, output: orders}"));
+        assertThat(applied.changes().getFirst().warnings())
+                .singleElement()
+                .asString()
+                .contains("plugin push", "directory");
     }
 
     private static Documents apply(String namespace, String documents) {
