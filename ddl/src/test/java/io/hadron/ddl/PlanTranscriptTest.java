@@ -11,6 +11,7 @@ import io.hadron.core.cluster.planner.FieldChange;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.PlannedChange;
 import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Managed;
@@ -18,6 +19,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.SchemaObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +27,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,7 +48,17 @@ class PlanTranscriptTest {
     private int requests;
 
     @ParameterizedTest
-    @ValueSource(strings = {"streams", "groups", "branches", "problems", "roles", "quotas"})
+    @ValueSource(
+            strings = {
+                "streams",
+                "groups",
+                "branches",
+                "problems",
+                "roles",
+                "quotas",
+                "workers",
+                "worker-problems"
+            })
     void printsWhatIsWritten(String name) throws Exception {
         Path file = DIR.resolve(name + ".txt");
         String written = Files.readString(file);
@@ -73,7 +89,14 @@ class PlanTranscriptTest {
         return switch (words.removeFirst()) {
             case "node" -> node(words.getFirst());
             case "plan", "apply" -> change(text, options(words), commandLine.startsWith("apply"));
-            case "upgrade" -> upgrade();
+            case "upgrade" ->
+                    upgrade(
+                            words.isEmpty()
+                                    ? FeatureLevel.ACCESS
+                                    : Integer.parseInt(words.getFirst()));
+            case "owned" -> owned();
+            case "adapt" -> resize(SystemStreams.adaptation(state));
+            case "shrink" -> resize(SystemStreams.beforeRemoval(state));
             case "delete" -> delete(words);
             case "get" -> get(ObjectRef.parse(words.getFirst()));
             default -> throw new IllegalArgumentException(commandLine);
@@ -82,14 +105,26 @@ class PlanTranscriptTest {
 
     private String node(String number) {
         NodeId id = new NodeId(Integer.parseInt(number));
-        var versions = new NodeVersions("", FeatureLevel.ACCESS, 1);
+        var versions = new NodeVersions("", FeatureLevel.NEWEST, 1);
         var profile = new NodeProfile("host:7400", "", "", new TreeMap<>(), versions);
         apply(new NodeStarted(new UUID(1, 1), id, profile, new UUID(2, id.value()), 1, 1, 1_000));
         return state.nodes().size() + " nodes\n";
     }
 
-    private String upgrade() {
-        apply(new MetadataCommand.RaiseLevel(state.clusterId(), FeatureLevel.ACCESS, 1_000));
+    private String resize(@Nullable ChangeSet changes) {
+        apply(ApplyChangeSet.of(Objects.requireNonNull(changes), 2_000));
+        return owned();
+    }
+
+    private String owned() {
+        return Stream.<SchemaObject>concat(state.streams().stream(), state.groups().stream())
+                .filter(object -> Owned.isOwned(object.ref().name()))
+                .map(object -> object.ref() + " " + DdlRenderer.map(object).get("spec") + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private String upgrade(int level) {
+        apply(new MetadataCommand.RaiseLevel(state.clusterId(), level, 1_000));
         return "level " + state.featureLevel() + "\n";
     }
 
