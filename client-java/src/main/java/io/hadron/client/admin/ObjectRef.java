@@ -3,7 +3,7 @@ package io.hadron.client.admin;
 /**
  * The name of a schema object.
  *
- * @param kind Namespace, Stream, Group, Pipeline, Role or Issuer
+ * @param kind Namespace, Stream, Group, Pipeline, Connector, Job, Account, Plugin, Role or Issuer
  * @param namespace empty for namespaces, roles and issuers
  * @param name name of the object
  */
