@@ -46,7 +46,9 @@ class WorkDocumentsTest {
                                     state,
                                     command(ChangeSet.deletion("", refs, ChangeSet.Options.NONE))))
                     .isTrue();
-            assertThat(run(allowing)).contains("level 9", "cluster upgrade");
+            assertThat(AccessLevel.isTooNew(state, allowing)).isTrue();
+            assertThat(AccessLevel.refusal(state, allowing).toString())
+                    .contains("level 9", "cluster upgrade");
         }
         assertThat(AccessLevel.isTooNew(state, jobs(1, JOB))).isTrue();
     }
