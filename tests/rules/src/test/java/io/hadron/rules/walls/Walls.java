@@ -90,7 +90,21 @@ final class Walls {
                                             "operations",
                                             "outbox",
                                             "proto",
-                                            "server.certs")),
+                                            "server.certs",
+                                            "plugin",
+                                            "worker")),
+                            Map.entry("plugin", List.of("client")),
+                            // No module of a node sees it, so nodes never run the code of users.
+                            Map.entry(
+                                    "worker",
+                                    List.of(
+                                            "client",
+                                            "core",
+                                            "ddl",
+                                            "operations",
+                                            "outbox",
+                                            "plugin",
+                                            "proto")),
                             Map.entry("operations", List.of("client", "core", "ddl", "proto")),
                             // It reaches data only through the client, so that it cannot skip a
                             // check of rights.
@@ -116,6 +130,7 @@ final class Walls {
                                             "core",
                                             "ddl",
                                             "launch",
+                                            "plugin",
                                             "proto",
                                             "server.api.access",
                                             "storage")),
@@ -178,6 +193,7 @@ final class Walls {
                                             "io.hadron.cli..",
                                             "io.hadron.gateway..",
                                             "io.hadron.operations..",
+                                            "io.hadron.worker..",
                                             "io.hadron.bench..")),
                             Map.entry("org.openjdk.jmh..", List.of("io.hadron.bench..")),
                             Map.entry(
