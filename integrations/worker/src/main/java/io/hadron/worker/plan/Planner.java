@@ -20,6 +20,7 @@ final class Planner {
 
     private static final int MAX_PACKS = 1_000;
     private static final long BACKLOG_MS = 100;
+    private static final long MS_PER_WAITING_FILE = 1;
     private static final long PARENTS_MS = 1_000;
 
     /** The source and the owned streams. */
@@ -87,7 +88,9 @@ final class Planner {
         }
 
         int waiting = shards.waiting().size();
-        long untilListMs = lists ? pollMs : Math.min(pollMs, state.untilListMs());
+        // No pack starts during a listing, and new files would only queue behind a backlog.
+        long pauseMs = pollMs + unread * MS_PER_WAITING_FILE;
+        long untilListMs = lists ? pauseMs : Math.min(pauseMs, state.untilListMs());
         long delayMs =
                 Math.min(untilListMs, waiting > 0 ? PARENTS_MS : unread > 0 ? BACKLOG_MS : pollMs);
         Progress.Sum sum =
