@@ -21,6 +21,10 @@ import java.util.function.Function;
 /** Runs the {@link Planner} of a connector on its owned streams. */
 public final class PlanTurns implements AutoCloseable {
     private static final long TRIM_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /** Shards go on while the planner is parked, so their turns trim now and then, too. */
+    private static final long UNPLANNED_TRIM_NANOS = Duration.ofMinutes(10).toNanos();
+
     private static final int MAX_FOLDED = 1_000_000;
 
     private final Scope scope;
@@ -81,6 +85,10 @@ public final class PlanTurns implements AutoCloseable {
 
     /** Adds the turn's count of records, and the end of a shard, to its transaction. */
     public void count(Turn turn, List<Split> ended) {
+        if (System.nanoTime() - trimmedNanos >= UNPLANNED_TRIM_NANOS) {
+            trimmedNanos = System.nanoTime();
+            turn.afterCommit(group::trim);
+        }
         String shard = ended.stream().filter(Lineage::isShard).map(Split::id).findAny().orElse("");
         if (turn.emitted() > 0 || !shard.isEmpty()) {
             turn.publish(
