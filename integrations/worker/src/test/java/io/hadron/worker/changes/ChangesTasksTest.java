@@ -1,0 +1,175 @@
+package io.hadron.worker.changes;
+
+import static io.hadron.worker.TestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.Event;
+import io.hadron.client.Publisher;
+import io.hadron.client.StartAt;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.work.Progress;
+import io.hadron.operations.work.Task;
+import io.hadron.plugin.Fatal;
+import io.hadron.worker.Tenant;
+import io.hadron.worker.TestCluster;
+import io.hadron.worker.Worker;
+import io.hadron.worker.turn.Turn;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ChangesTasksTest {
+    private static final TestCluster CLUSTER = TestCluster.start();
+
+    private final Tenant tenant = CLUSTER.namespace();
+    private final String input = tenant.name() + "/raw";
+
+    @AfterEach
+    void stopWorkers() {
+        tenant.close();
+    }
+
+    @AfterAll
+    static void stopNode() {
+        CLUSTER.close();
+    }
+
+    @BeforeEach
+    void apply() {
+        tenant.apply(
+                """
+                {kind: Stream, metadata: {name: raw}}
+                ---
+                {kind: Stream, metadata: {name: out}}
+                ---
+                kind: Connector
+                metadata: {name: news}
+                spec:
+                  source: changes
+                  config: {stream: raw, id: sku, revision: rev, format: version, changed: [price]}
+                  output: out
+                """);
+    }
+
+    private static String item(int sku, int revision, int price) {
+        return "{\"sku\":" + sku + ",\"rev\":\"v" + revision + "\",\"price\":" + price + "}";
+    }
+
+    private void publish(int partition, String... values) {
+        try (Publisher publisher = tenant.client().publisher(input)) {
+            await("the partition", () -> publisher.partitions() > partition);
+            Stream.of(values)
+                    .map(value ->
+                            publisher.publishAsync(
+                                    Event.record("k", value).header("h", "v").partition(partition)))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    private List<String> outputUpTo(String last) {
+        await(last, () -> tenant.values("out").contains(last));
+        return tenant.values("out");
+    }
+
+    private String owned(Owned part) {
+        return tenant.document("news").owned(part);
+    }
+
+    private List<String> parked() {
+        return tenant.records(owned(Owned.PARKED)).stream()
+                .map(record -> Task.decode(record).error())
+                .toList();
+    }
+
+    @Test
+    void onlyNewerRevisionsWithAChangePassAlsoAfterAKill() {
+        publish(0, item(1, 2, 10), item(1, 1, 9), item(1, 2, 10), item(1, 5, 10), item(2, 1, 0));
+        Worker first = tenant.worker("w1", 1);
+        assertThat(outputUpTo(item(2, 1, 0))).containsExactly(item(1, 2, 10), item(2, 1, 0));
+        tenant.kill(first);
+        publish(0, item(1, 4, 11), item(2, 1, 7), item(1, 10, 12));
+        tenant.worker("w2", 1);
+        assertThat(outputUpTo(item(1, 10, 12))).hasSize(3);
+        assertThat(tenant.records("out"))
+                .allMatch(record -> "k".equals(record.keyText()) && "v".equals(record.header("h")));
+        assertThat(Progress.read(tenant.client(), owned(Owned.PROGRESS)).records()).isEqualTo(3);
+    }
+
+    @Test
+    void unreadableAndTrimmedRecordsAreParkedAndNewPartitionsAreRead() {
+        publish(0, "no JSON", item(1, 1, 1));
+        Worker first = tenant.worker("w1", 1);
+        outputUpTo(item(1, 1, 1));
+        first.close();
+        publish(0, item(2, 1, 1), item(3, 1, 1));
+        tenant.client().admin().trim(input, 0, -1);
+        tenant.apply("{kind: Stream, metadata: {name: raw}, spec: {partitions: 2}}");
+        publish(1, item(1, 1, 1), item(4, 1, 1));
+        tenant.worker("w2", 1);
+        assertThat(outputUpTo(item(4, 1, 1))).hasSize(2);
+        assertThat(parked())
+                .satisfiesExactly(
+                        error -> assertThat(error).containsPattern("raw/0/. is not JSON"),
+                        error -> assertThat(error).containsPattern("raw/0/. to . were deleted"));
+    }
+
+    @Test
+    void aMostlyStaleTableIsRewrittenWithoutLosingAnId() {
+        publish(0, item(-1, 5, 1));
+        Worker first = tenant.worker("w1", 1);
+        for (int round = 1; round <= 4; round++) {
+            int revision = round;
+            publish(
+                    0,
+                    IntStream.range(0, 2_100)
+                            .mapToObj(sku -> item(sku, revision, sku == 2_099 ? revision : 0))
+                            .toArray(String[]::new));
+            outputUpTo(item(2_099, revision, revision));
+        }
+        await(
+                "a trim",
+                () ->
+                        tenant.client()
+                                        .admin()
+                                        .offsets(owned(Owned.TABLE), StartAt.first())
+                                        .getFirst()
+                                        .lowMark()
+                                > 0);
+        first.close();
+        publish(0, item(-1, 4, 2), item(7, 4, 9), item(-2, 1, 1));
+        tenant.worker("w2", 1);
+        assertThat(outputUpTo(item(-2, 1, 1))).hasSize(1 + 2_100 + 3 + 1);
+    }
+
+    @Test
+    void anIdBeyondTheLimitStopsTheSourceBeforeItsRecord() {
+        publish(0, item(1, 1, 1), item(1, 2, 2), item(2, 1, 1));
+        List<String> calls = new ArrayList<>();
+        Turn turn =
+                (Turn)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Turn.class},
+                                (_, method, _) -> calls.add(method.getName()));
+        ChangeFilter filter =
+                new ChangeFilter(
+                        turn,
+                        new ChangeRule("sku", "rev", RevisionFormat.VERSION, ""),
+                        new Rows(),
+                        1);
+        assertThatThrownBy(() -> tenant.records("raw").forEach(filter::add))
+                .isInstanceOf(Fatal.class)
+                .hasMessageContaining("ids");
+        assertThat(calls).containsExactly("emit", "emit");
+        assertThat(filter.changed().size()).isEqualTo(1);
+    }
+}
