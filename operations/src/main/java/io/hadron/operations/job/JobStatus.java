@@ -1,0 +1,134 @@
+package io.hadron.operations.job;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.work.JobEnd;
+import io.hadron.operations.work.Report;
+import io.hadron.operations.work.StoredResult;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A job at one moment, joined from its streams and the workers' reports. */
+public final class JobStatus {
+    private final JobStreams streams;
+    private final @Nullable JobEnd end;
+    private final Staff staff;
+    private final JobState state;
+    private final @Nullable String waitsFor;
+
+    JobStatus(JobStreams streams, Supplier<List<Document>> jobs, Supplier<List<Report>> live) {
+        this.streams = streams;
+        JobStreams.Marks marks = streams.marks();
+        end = marks.end();
+        List<Report> workers = end == null ? live.get() : List.of();
+        staff = end == null ? Staff.of(streams.job(), workers) : Staff.NONE;
+        long leased = staff.running() == 0 ? 0 : streams.tasks().counts().inFlight();
+        long results = marks.listed() == null ? 0 : streams.countResults();
+        state =
+                JobState.of(
+                        marks, new JobState.Counts(results, staff.running(), leased, staff.able()));
+        boolean mayBeLocked =
+                state.phase() == JobState.Phase.NOT_STARTED
+                        && staff.able()
+                        && streams.job().spec().lock() != null;
+        String lock = mayBeLocked ? lockObstacle(streams, jobs.get(), workers) : null;
+        waitsFor = lock == null ? staff.obstacle() : lock;
+    }
+
+    private static @Nullable String lockObstacle(
+            JobStreams streams, List<Document> jobs, List<Report> workers) {
+        try {
+            return new JobLock(streams).obstacle(jobs, () -> workers);
+        } catch (HadronException.Unauthorized hidden) {
+            return "An older job that you may not read has the same lock.";
+        }
+    }
+
+    public JobStreams streams() {
+        return streams;
+    }
+
+    public JobState state() {
+        return state;
+    }
+
+    public boolean hasEnded() {
+        return end != null;
+    }
+
+    /** Null unless the job is done. */
+    public @Nullable StoredResult result() {
+        return end == null ? null : end.result();
+    }
+
+    /** The reason why nothing runs, with advice; null = none is known. */
+    public @Nullable String waitsFor() {
+        return waitsFor;
+    }
+
+    public ObjectNode json() {
+        Document job = streams.job();
+        ObjectNode node =
+                identity(job)
+                        .put("state", state.phase().name())
+                        .put("assignment", state.assignment().name());
+        node.putObject("tasks")
+                .put("total", state.total())
+                .put("open", state.open())
+                .put("running", state.running())
+                .put("done", state.done());
+        node.put("error", end == null || end.error().isEmpty() ? staff.error() : end.error())
+                .put("waitsFor", waitsFor)
+                .put("note", staff.note())
+                .put("run", job.spec().get("run"))
+                .put("source", job.spec().get("source"))
+                .put("lock", job.spec().lock());
+        staff.busy().forEach(node.putArray("workers")::add);
+        StoredResult result = result();
+        return node.put("createdAt", Instant.ofEpochMilli(job.createdMs()).toString())
+                .put("endedAt", end == null ? null : Instant.ofEpochMilli(end.timeMs()).toString())
+                .put("resultBytes", result == null ? null : Integer.valueOf(result.size()));
+    }
+
+    private static ObjectNode identity(Document job) {
+        return Json.object()
+                .put("id", job.id())
+                .put("namespace", job.namespace())
+                .put("name", job.name());
+    }
+
+    /**
+     * Null if the job is done. A job that may still get done is UNAVAILABLE, and any other is
+     * FAILED.
+     */
+    public @Nullable OperationFailure failure() {
+        String name = streams.job().namespace() + "/" + streams.job().name();
+        if (end == null) {
+            return new OperationFailure(
+                    FailureKind.UNAVAILABLE,
+                    "job " + name + " is " + state.phase() + ", and has no result yet",
+                    waitsFor == null
+                            ? "wait for it: hadron job result " + name + " --wait"
+                            : waitsFor);
+        }
+        return switch (end.outcome()) {
+            case DONE -> null;
+            case ERROR ->
+                    OperationFailure.failed(
+                            "job " + name + " has failed: " + end.error(),
+                            "mend the cause, and submit the job under another name");
+            case CANCELLED ->
+                    OperationFailure.failed(
+                            "job " + name + " was cancelled",
+                            "the results of its finished tasks remain: hadron job result "
+                                    + name
+                                    + " --tasks");
+        };
+    }
+}
