@@ -2,6 +2,7 @@ package io.hadron.worker;
 
 import io.hadron.client.HadronClient;
 import io.hadron.core.model.CodeRef;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.operations.plugin.Use;
@@ -19,6 +20,7 @@ import io.hadron.worker.context.Scope;
 import io.hadron.worker.context.Site;
 import io.hadron.worker.file.FileSource;
 import io.hadron.worker.host.Opener;
+import io.hadron.worker.job.JobTasks;
 import io.hadron.worker.load.Catalog;
 import io.hadron.worker.load.Code;
 import io.hadron.worker.plan.FirstPlan;
@@ -51,6 +53,13 @@ final class Types implements Opener, Site.Parts, AutoCloseable {
     @Override
     public Opened open(Scope scope) throws Exception {
         WorkSpec spec = scope.document().spec();
+        if (scope.document().kind() == Kind.JOB) {
+            return new Tasks(
+                    JobTasks.open(
+                            scope,
+                            () -> factory(scope, Use.SOURCE, spec.source()),
+                            () -> factory(scope, Use.JOB, spec.run())));
+        }
         if (spec.stage() != null) {
             StageFactory stages = (StageFactory) factory(scope, Use.STAGE, spec.run());
             return new Serves(new StageService(scope, stages.open(scope.context())), true);
