@@ -14,6 +14,7 @@ import io.hadron.cli.demo.DemoCommand;
 import io.hadron.cli.group.DlqCommand;
 import io.hadron.cli.group.ExplainCommand;
 import io.hadron.cli.group.GroupCommand;
+import io.hadron.cli.job.JobCommand;
 import io.hadron.cli.outbox.OutboxCommand;
 import io.hadron.cli.pipeline.PipelineCommand;
 import io.hadron.cli.schema.ApplyCommand;
@@ -59,6 +60,7 @@ final class CommandList {
                     TopicCommand.class,
                     TxCommand.class,
                     OutboxCommand.class,
+                    JobCommand.class,
                     ClusterCommand.class,
                     NodeCommand.class,
                     LoginCommand.class,
