@@ -17,6 +17,7 @@ public final class AdminRoutes {
                         DocumentRoutes.routes(),
                         GroupRoutes.routes(polls),
                         TransactionRoutes.routes(),
+                        JobRoutes.routes(),
                         PipelineRoutes.routes(polls),
                         AccessRoutes.routes())
                 .flatMap(List::stream)

@@ -110,6 +110,7 @@ class CommandRoutesTest {
     void routesAnswerLikeTheirCommands() {
         assertThat(tour.differences).isEmpty();
         // These commands run until they are stopped, settle, use local files, or print no JSON.
+        // JobsTest has a worker, and compares those of jobs.
         assertThat(
                         routedCommands()
                                 .filter(command ->
@@ -119,6 +120,8 @@ class CommandRoutesTest {
                 .as("commands that tour.txt does not compare")
                 .isSubsetOf(
                         "group next",
+                        "job submit",
+                        "job result",
                         "pipeline work",
                         "topic sub",
                         "topic reply",
