@@ -1,14 +1,10 @@
 package io.hadron.outbox;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -25,7 +21,7 @@ final class OutboxMetrics implements AutoCloseable {
     private volatile boolean working;
     private volatile int passedOver;
     private volatile @Nullable CompletableFuture<TableStatus> wanted;
-    private @Nullable HttpServer server;
+    private @Nullable MetricsPort server;
 
     OutboxMetrics(OutboxConfig config) {
         this.config = config;
@@ -38,7 +34,7 @@ final class OutboxMetrics implements AutoCloseable {
             return;
         }
         try {
-            server = HttpServer.create(address, 0, "/metrics", this::answer);
+            server = new MetricsPort(address, this::page);
         } catch (IOException e) {
             throw new OutboxException(
                     "cannot listen on "
@@ -49,14 +45,7 @@ final class OutboxMetrics implements AutoCloseable {
                             + e.getMessage(),
                     "choose another metrics.port");
         }
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.start();
-        say.accept(
-                "Metrics at http://"
-                        + address.getHostString()
-                        + ":"
-                        + server.getAddress().getPort()
-                        + "/metrics");
+        say.accept("Metrics at " + server.url());
     }
 
     void count(Round round) {
@@ -95,19 +84,6 @@ final class OutboxMetrics implements AutoCloseable {
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            byte[] page = page().getBytes(StandardCharsets.UTF_8);
-            boolean head = exchange.getRequestMethod().equals("HEAD");
-            exchange.getResponseHeaders()
-                    .set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-            exchange.sendResponseHeaders(200, head ? -1 : page.length);
-            if (!head) {
-                exchange.getResponseBody().write(page);
-            }
-        }
-    }
-
     /** One scrape at a time opens a connection to the database. */
     private synchronized String page() {
         String page =
@@ -138,7 +114,7 @@ final class OutboxMetrics implements AutoCloseable {
     @Override
     public void close() {
         if (server != null) {
-            server.stop(0);
+            server.close();
         }
     }
 }
