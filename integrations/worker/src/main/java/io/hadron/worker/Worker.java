@@ -71,19 +71,26 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Starts a worker without waiting for the cluster. Close the client after the worker.
+     * Loads the plugins, but takes no work yet. Close the client after the worker.
      *
      * @throws io.hadron.plugin.Fatal if a plugin's jar cannot be used
      */
+    public static Worker create(HadronClient client, WorkerOptions options) {
+        return new Worker(client, options);
+    }
+
+    /** Creates a worker and starts it. */
     public static Worker start(HadronClient client, WorkerOptions options) {
-        Worker worker = new Worker(client, options);
-        worker.ticks.start("worker-clock", worker::tick, () -> {});
-        worker.polls.start("worker-documents", worker::poll, () -> {});
-        worker.reports.start(
-                "worker-reports",
-                () -> worker.reporter.publish(worker.report()),
-                worker::lastReport);
+        Worker worker = create(client, options);
+        worker.start();
         return worker;
+    }
+
+    /** Starts the work without waiting for the cluster. */
+    public void start() {
+        ticks.start("worker-clock", this::tick, () -> {});
+        polls.start("worker-documents", this::poll, () -> {});
+        reports.start("worker-reports", () -> reporter.publish(report()), this::lastReport);
     }
 
     /**
