@@ -21,6 +21,7 @@
         <includes>
           <include>common.args</include>
           <include>short-lived.args</include>
+          <include>worker.args</include>
         </includes>
       </resource>
     </resources>

@@ -67,8 +67,16 @@ run_server() {
     run io.hadron.server.ServerMain "$jvm ${HADRON_HEAP:-$heap}" "$@"
 }
 
+run_worker() {
+    aot=
+    jvm_flags worker
+    run io.hadron.cli.HadronCli "$jvm ${HADRON_HEAP:-}" "$@"
+}
+
 run_command() {
     class_path "$LIB"
+    # Options may stand before the command.
+    case " $* " in " worker"*" run "* | " -"*" worker run "*) run_worker "$@" ;; esac
     use_aot cli
     case ${aot:+$#$*} in 0 | 1-h | 1--help) [ -f "${aot%/*}/help.txt" ] && exec cat "${aot%/*}/help.txt" ;; esac
     jvm_flags tool
