@@ -4,6 +4,7 @@ import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.dev.DevCluster;
 import io.hadron.server.dev.DevLayout;
 import io.hadron.server.dev.DevSecurity;
+import io.hadron.server.dev.DevWorker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,12 @@ final class DevCommand implements Callable<Integer> {
     private boolean secure;
 
     @Option(
+            names = "--worker",
+            description =
+                    "Also run a worker for connectors and jobs. Its folders lie beside the data directory.")
+    private boolean withWorker;
+
+    @Option(
             names = "--end-with-input",
             hidden = true,
             description = "Stop when standard input ends.")
@@ -92,10 +99,12 @@ final class DevCommand implements Callable<Integer> {
                 return ServerMain.FAILED;
             }
         }
-        return nodes == 1 ? node(folder, security) : cluster(folder, security);
+        DevWorker worker = withWorker ? new DevWorker(folder, security, System.getenv()) : null;
+        return nodes == 1 ? node(folder, security, worker) : cluster(folder, security, worker);
     }
 
-    private int node(Path folder, @Nullable DevSecurity security) throws InterruptedException {
+    private int node(Path folder, @Nullable DevSecurity security, @Nullable DevWorker worker)
+            throws InterruptedException {
         Map<String, String> settings = new HashMap<>(ConfigLoader.ownVariables(System.getenv()));
         settings.put("HADRON_NODE_DATA", folder.toString());
         settings.put("HADRON_LISTEN_PORT", Integer.toString(port));
@@ -119,10 +128,10 @@ final class DevCommand implements Callable<Integer> {
         long begun = System.nanoTime();
         return ServerMain.run(
                 () -> ConfigLoader.fromEnvironment(settings),
-                config -> ServerMain.serve(config, begun, security));
+                config -> ServerMain.serve(config, begun, security, worker));
     }
 
-    private int cluster(Path folder, @Nullable DevSecurity security)
+    private int cluster(Path folder, @Nullable DevSecurity security, @Nullable DevWorker worker)
             throws InterruptedException, IOException {
         DevLayout layout;
         try {
@@ -140,7 +149,7 @@ final class DevCommand implements Callable<Integer> {
             return unusableData(folder, e);
         }
         ServerMain.STOP.disarm();
-        return new DevCluster(layout, security).run();
+        return new DevCluster(layout, security, worker).run();
     }
 
     private static int unusableData(Path folder, Exception cause) {

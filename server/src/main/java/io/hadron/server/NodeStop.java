@@ -25,6 +25,7 @@ final class NodeStop {
             new AtomicReference<>();
 
     private volatile boolean armed;
+    private volatile Runnable first = () -> {};
 
     /** Makes signals stop the node cleanly from now on. */
     void arm() {
@@ -38,11 +39,17 @@ final class NodeStop {
         armed = false;
     }
 
+    /** Runs the step at a stop, while the node still serves. */
+    void first(Runnable step) {
+        first = step;
+    }
+
     private void stop() {
         if (!armed) {
             return;
         }
         LOG.info("the process was told to end; stopping");
+        first.run();
         callOff.call();
         CompletableFuture<@Nullable HadronNode> starting = node.get();
         HadronNode started = starting == null ? null : starting.join();

@@ -8,6 +8,7 @@ import io.hadron.server.config.HostPort;
 import io.hadron.server.config.NameLookups;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.dev.DevSecurity;
+import io.hadron.server.dev.DevWorker;
 import io.hadron.server.logging.LogSetup;
 import io.hadron.server.logging.StandardError;
 import io.hadron.server.node.ControllerRecovery;
@@ -221,7 +222,7 @@ public final class ServerMain {
 
     private static int run(ConfigReading source) throws InterruptedException {
         long begun = System.nanoTime();
-        return run(source, config -> serve(config, begun, null));
+        return run(source, config -> serve(config, begun, null, null));
     }
 
     static int run(ConfigReading source, Action action) throws InterruptedException {
@@ -243,7 +244,11 @@ public final class ServerMain {
         }
     }
 
-    static int serve(ServerConfig config, long begun, @Nullable DevSecurity security)
+    static int serve(
+            ServerConfig config,
+            long begun,
+            @Nullable DevSecurity security,
+            @Nullable DevWorker worker)
             throws NodeStartException, InterruptedException {
         HadronNode node;
         try {
@@ -267,6 +272,17 @@ public final class ServerMain {
                 throw new NodeStartException(
                         "there is no token for clients: " + e,
                         "See the log above, or name another directory with --data.");
+            }
+        }
+        if (worker != null) {
+            STOP.first(worker::stop);
+            try {
+                worker.start(url);
+            } catch (IOException e) {
+                node.close();
+                throw new NodeStartException(
+                        String.valueOf(e.getMessage()),
+                        "See the lines above, or leave out --worker.");
             }
         }
         String scheme = config.admin().tlsOr(config.listen()).isSet() ? "https" : "http";

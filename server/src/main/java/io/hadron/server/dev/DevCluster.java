@@ -35,13 +35,16 @@ public final class DevCluster {
 
     private final DevLayout layout;
     private final @Nullable DevSecurity security;
+    private final @Nullable DevWorker worker;
     private final List<NodeProcess> nodes = new ArrayList<>();
     private volatile boolean stopping;
 
     /** Stays 0 if a signal stops the cluster. */
     private volatile int exitCode;
 
-    public DevCluster(DevLayout layout, @Nullable DevSecurity security) {
+    public DevCluster(
+            DevLayout layout, @Nullable DevSecurity security, @Nullable DevWorker worker) {
+        this.worker = worker;
         this.security = security;
         this.layout = layout;
     }
@@ -67,6 +70,9 @@ public final class DevCluster {
             start();
             if (security != null) {
                 System.out.print(security.exports(url));
+            }
+            if (worker != null) {
+                worker.start(url);
             }
         } catch (IOException | ExecutionException | TimeoutException e) {
             if (stopping) {
@@ -234,6 +240,9 @@ public final class DevCluster {
     /** Stops all nodes at once, since no node needs to hand over its leaders. */
     private void stop() {
         stopping = true;
+        if (worker != null) {
+            worker.stop();
+        }
         List<NodeProcess> all;
         synchronized (this) {
             all = List.copyOf(nodes);

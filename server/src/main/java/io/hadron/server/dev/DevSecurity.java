@@ -77,6 +77,12 @@ public final class DevSecurity {
                 + export("HADRON_CA", certificates.authority().toString());
     }
 
+    /** Returns the options of a command. They work after {@link #exports}. */
+    List<String> clientOptions() {
+        return List.of(
+                "--token-file", keptToken.toString(), "--ca", certificates.authority().toString());
+    }
+
     private String awaitToken() throws IOException, InterruptedException {
         boolean accepted = collect() && firstStart;
         String kept = AdminTokenFiles.read(keptToken);
