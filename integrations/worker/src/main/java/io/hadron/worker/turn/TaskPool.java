@@ -2,7 +2,6 @@ package io.hadron.worker.turn;
 
 import io.hadron.operations.work.Report;
 import io.hadron.worker.context.Scope;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class TaskPool {
     private static final int MAX_SPREADS = 2;
+    private static final int FEW_TURNS = 2;
 
     private final Scope scope;
     private final TaskQueue queue;
@@ -34,6 +34,8 @@ public final class TaskPool {
     private final Set<Runner> takers = new HashSet<>();
 
     private boolean growing;
+    private long takenNanos = System.nanoTime();
+    private long finishedTurns;
     private final AtomicInteger failures = new AtomicInteger();
     private volatile boolean stopped;
 
@@ -96,18 +98,32 @@ public final class TaskPool {
         return ready.isEmpty() && threads.size() < limit && mayTake();
     }
 
-    /** The delay lets the other workers take a task for each one that this worker has taken. */
     private synchronized void growLater() {
         if (!growing && needsRunner()) {
             growing = true;
-            Duration delay =
-                    failures.get() > 0
-                            ? scope.timing().poll()
-                            : scope.timing()
-                                    .spread()
-                                    .multipliedBy(Math.clamp(takers.size(), 1, MAX_SPREADS));
-            CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(this::grow);
+            finishedTurns = 0;
+            later((failures.get() > 0 ? scope.timing().poll() : scope.timing().spread()).toNanos());
+        }
+    }
+
+    private void later(long nanos) {
+        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(this::growIfDue);
+    }
+
+    /**
+     * Lets the other workers take a long task for each one that this worker has taken. Short turns
+     * need no such care, since their tasks move anyway.
+     */
+    private synchronized void growIfDue() {
+        long left =
+                takenNanos
+                        + scope.timing().spread().toNanos() * Math.min(takers.size(), MAX_SPREADS)
+                        - System.nanoTime();
+        if (left > 0 && finishedTurns <= FEW_TURNS) {
+            later(left);
+        } else {
+            grow();
         }
     }
 
@@ -126,10 +142,12 @@ public final class TaskPool {
     synchronized void began(Runner runner) {
         ready.remove(runner);
         takers.add(runner);
+        takenNanos = System.nanoTime();
         growLater();
     }
 
     synchronized void finished(Runner runner) {
+        finishedTurns++;
         takers.remove(runner);
         ready.add(runner);
     }
