@@ -1,6 +1,10 @@
 package io.hadron.worker.context;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
@@ -14,7 +18,6 @@ public final class MemoryUse implements DoubleSupplier {
     private final ContainerMemory container = new ContainerMemory(Path.of("/"));
     private long nextCollectionNanos = System.nanoTime();
     private long nextReadNanos = System.nanoTime();
-    private double liveShare;
     private double containerShare;
 
     @Override
@@ -28,13 +31,22 @@ public final class MemoryUse implements DoubleSupplier {
         if (Math.max(heapShare(), containerShare) > MemoryGuard.RESUME_AT
                 && now - nextCollectionNanos >= 0) {
             System.gc();
-            liveShare = heapShare();
             containerShare = container.share();
             nextCollectionNanos =
                     now + Math.max(SECOND_NANOS, REST_FACTOR * (System.nanoTime() - now));
         }
-        liveShare = Math.min(liveShare, heapShare());
-        return Math.max(liveShare, containerShare);
+        double heap = heapShare();
+        return Math.max(
+                heap > MemoryGuard.RESUME_AT ? shareAfterCollection() : heap, containerShare);
+    }
+
+    private static double shareAfterCollection() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                        .map(MemoryPoolMXBean::getCollectionUsage)
+                        .filter(Objects::nonNull)
+                        .mapToDouble(MemoryUsage::getUsed)
+                        .sum()
+                / Runtime.getRuntime().maxMemory();
     }
 
     private static double heapShare() {
