@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 public final class Activity {
     private static final Logger LOG = LoggerFactory.getLogger("io.hadron.worker");
     private static final int MAX_COUNTERS = 32;
-    private static final long LOG_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int LOG_LINES = 30;
+    private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long MISHAP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final Object MISHAP = new Object();
 
@@ -33,7 +34,8 @@ public final class Activity {
     private volatile long lastProgressMs;
     private volatile long mishapNanos;
     private volatile String note = "";
-    private long loggedNanos = System.nanoTime() - LOG_GAP_NANOS;
+    private long periodNanos = System.nanoTime();
+    private int logged;
     private long unlogged;
 
     public Activity(String kind, String name, long id, Scrubber scrubber) {
@@ -84,15 +86,19 @@ public final class Activity {
         troubles.keySet().removeIf(other -> !other.equals(key));
     }
 
-    /** Logs at most one line a second, so that an outage cannot fill a disk. */
+    /** Logs at most 30 lines in 30 seconds, so that an outage cannot fill a disk. */
     public void warn(String text) {
         long skipped;
         synchronized (this) {
-            if (System.nanoTime() - loggedNanos < LOG_GAP_NANOS) {
+            if (System.nanoTime() - periodNanos >= LOG_PERIOD_NANOS) {
+                periodNanos = System.nanoTime();
+                logged = 0;
+            }
+            if (logged == LOG_LINES) {
                 unlogged++;
                 return;
             }
-            loggedNanos = System.nanoTime();
+            logged++;
             skipped = unlogged;
             unlogged = 0;
         }
