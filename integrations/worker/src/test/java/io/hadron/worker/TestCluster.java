@@ -34,27 +34,36 @@ public final class TestCluster implements AutoCloseable {
     private final AtomicInteger names = new AtomicInteger();
     private final List<Tenant> tenants = new CopyOnWriteArrayList<>();
     private final int port;
+    private final int advertised;
     private final HadronClient client;
     private HadronNode node;
 
-    private TestCluster(Path folder) {
-        this.folder = folder;
-        this.node = startNode(folder, 0);
+    private TestCluster(int wantedPort, int advertised) {
+        this.folder = unchecked(() -> Files.createTempDirectory("hadron-workers"));
+        this.advertised = advertised;
+        this.node = startNode(folder, wantedPort, advertised);
         this.port = node.port();
         this.client = HadronClient.connect(url());
     }
 
     public static TestCluster start() {
-        return new TestCluster(unchecked(() -> Files.createTempDirectory("hadron-workers")));
+        return new TestCluster(0, 0);
     }
 
-    private static HadronNode startNode(Path folder, int port) {
+    /** Starts a node whose clients connect through a proxy. */
+    public static TestCluster behind(int proxyPort, int port) {
+        return new TestCluster(port, proxyPort);
+    }
+
+    private static HadronNode startNode(Path folder, int port, int advertised) {
         Map<String, String> settings =
                 Map.of(
                         "HADRON_NODE_DATA",
                         folder.resolve("node").toString(),
                         "HADRON_LISTEN_PORT",
                         Integer.toString(port),
+                        "HADRON_LISTEN_ADVERTISED_PORT",
+                        Integer.toString(advertised),
                         "HADRON_CONTROLLER_PORT",
                         "0",
                         "HADRON_ADMIN_ENABLED",
@@ -68,12 +77,12 @@ public final class TestCluster implements AutoCloseable {
         try {
             action.run();
         } finally {
-            node = startNode(folder, port);
+            node = startNode(folder, port, advertised);
         }
     }
 
     public String url() {
-        return "hadron://127.0.0.1:" + port;
+        return "hadron://127.0.0.1:" + (advertised == 0 ? port : advertised);
     }
 
     public HadronClient client() {
