@@ -94,6 +94,18 @@ class LauncherTest {
     }
 
     @Test
+    void bothLaunchersGiveOnlyAWorkerItsFlags() throws Exception {
+        String quickStart = "-XX:TieredStopAtLevel=1";
+        for (Path home : List.of(clone, installed)) {
+            assertThat(run(home, "worker", "run").lines())
+                    .contains("-XX:MaxRAMPercentage=50")
+                    .doesNotContain(quickStart);
+            assertThat(run(home, "-n", "shop", "worker", "run").lines()).doesNotContain(quickStart);
+            assertThat(run(home, "worker", "list").lines()).contains(quickStart);
+        }
+    }
+
+    @Test
     void theInstalledLauncherSendsDevelopersToAClone() throws Exception {
         assertThat(run(installed, "test"))
                 .isEqualTo(
