@@ -264,6 +264,11 @@ public final class FieldReader {
         return values;
     }
 
+    boolean isList(String name) {
+        YamlNode.Entry entry = fields.get(name);
+        return entry != null && entry.value() instanceof YamlNode.Items;
+    }
+
     /** Whether the field is a list without items. */
     boolean isEmptyList(String name) {
         YamlNode.Entry entry = fields.get(name);

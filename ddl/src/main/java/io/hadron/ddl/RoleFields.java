@@ -45,7 +45,7 @@ final class RoleFields {
         SortedMap<RoleSpec.Verb, List<String>> patterns = new TreeMap<>();
         boolean inNamespace = false;
         for (RoleSpec.Verb verb : RoleSpec.Verb.values()) {
-            patterns.put(verb, fields.values(verb.text(), verb::checkPattern));
+            patterns.put(verb, patterns(fields, verb));
             inNamespace |= fields.has(verb.text()) && !verb.isOnTopics();
         }
         if (inNamespace) {
@@ -57,6 +57,23 @@ final class RoleFields {
                         || patterns.values().stream().allMatch(List::isEmpty)
                 ? Optional.empty()
                 : Optional.of(new RoleSpec.Rule(namespace.orElse(""), patterns));
+    }
+
+    private static List<String> patterns(FieldReader fields, RoleSpec.Verb verb) {
+        if (verb != RoleSpec.Verb.WORK || fields.isList(verb.text())) {
+            return fields.values(verb.text(), verb::checkPattern);
+        }
+        return fields.parsed(
+                        verb.text(),
+                        text ->
+                                switch (text) {
+                                    case "true" -> List.of("*");
+                                    case "false" -> List.<String>of();
+                                    default ->
+                                            throw new IllegalArgumentException(
+                                                    "must be true or false");
+                                })
+                .orElse(List.of());
     }
 
     /** The lower bound catches a forgotten unit. */
@@ -88,7 +105,10 @@ final class RoleFields {
         if (!rule.namespace().isEmpty()) {
             fields.put("namespace", rule.namespace());
         }
-        rule.patterns().forEach((verb, patterns) -> fields.put(verb.text(), patterns));
+        rule.patterns()
+                .forEach((verb, patterns) ->
+                        fields.put(
+                                verb.text(), verb == RoleSpec.Verb.WORK ? Boolean.TRUE : patterns));
         return fields;
     }
 

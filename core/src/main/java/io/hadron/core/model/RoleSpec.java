@@ -24,6 +24,14 @@ public record RoleSpec(List<Rule> allow, ClusterRight cluster, Quota quota) {
                 .sum();
     }
 
+    /** Returns a right of this role that needs {@link FeatureLevel#WORKERS}. */
+    public Optional<Verb> rightForWorkers() {
+        return allow.stream()
+                .flatMap(rule -> rule.patterns().keySet().stream())
+                .filter(verb -> verb.compareTo(Verb.CONNECTORS) >= 0)
+                .findFirst();
+    }
+
     /** A right on the whole cluster. Each includes the ones before it. */
     public enum ClusterRight {
         NONE,
@@ -50,7 +58,13 @@ public record RoleSpec(List<Rule> allow, ClusterRight cluster, Quota quota) {
         TOPICS_SEND("topicsSend"),
         TOPICS_LISTEN("topicsListen"),
         VIEW("view"),
-        MANAGE("manage");
+        MANAGE("manage"),
+        CONNECTORS("connectors"),
+        JOBS("jobs"),
+        ACCOUNTS("accounts"),
+        PLUGINS("plugins"),
+        /** Holds for a whole namespace. It is stored with the pattern {@code *}. */
+        WORK("work");
 
         private final String text;
 
@@ -75,7 +89,15 @@ public record RoleSpec(List<Rule> allow, ClusterRight cluster, Quota quota) {
         /** Returns the pattern, or throws an IllegalArgumentException that describes its error. */
         public String checkPattern(String pattern) {
             return switch (this) {
-                case PUBLISH, CONSUME, GROUPS, VIEW, MANAGE -> RolePatterns.object(pattern);
+                case PUBLISH, CONSUME, GROUPS, VIEW, MANAGE, CONNECTORS, JOBS, ACCOUNTS, PLUGINS ->
+                        RolePatterns.object(pattern);
+                case WORK -> {
+                    if (!pattern.equals("*")) {
+                        throw new IllegalArgumentException(
+                                "a worker serves a whole namespace; write work: true");
+                    }
+                    yield pattern;
+                }
                 case STAGES -> RolePatterns.stage(pattern);
                 case TOPICS, TOPICS_SEND, TOPICS_LISTEN -> RolePatterns.topic(pattern);
             };

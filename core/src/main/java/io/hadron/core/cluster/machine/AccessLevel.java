@@ -53,7 +53,14 @@ public final class AccessLevel {
     private static boolean isEarlyWork(MetadataView view, MetadataCommand command) {
         return view.featureLevel() < FeatureLevel.WORKERS
                 && command instanceof MetadataCommand.ApplyChangeSet apply
-                && namesWork(apply.changes());
+                && (namesWork(apply.changes()) || grantsWork(apply.changes()));
+    }
+
+    private static boolean grantsWork(ChangeSet changes) {
+        return changes.objects().stream()
+                .anyMatch(object ->
+                        object instanceof DesiredObject.DesiredRole role
+                                && role.spec().rightForWorkers().isPresent());
     }
 
     private static boolean namesWork(ChangeSet changes) {

@@ -75,6 +75,14 @@ final class ObjectPlanner {
                     case DesiredWork work -> workTarget(work, (WorkInfo) now);
                     case DesiredRole role -> {
                         requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
+                        role.spec()
+                                .rightForWorkers()
+                                .ifPresent(verb ->
+                                        requireLevel(
+                                                wish,
+                                                "spec.allow",
+                                                "the right " + verb.text(),
+                                                FeatureLevel.WORKERS));
                         yield new Target.RoleTarget(role.labels(), role.spec());
                     }
                     case DesiredIssuer issuer -> {
