@@ -98,7 +98,7 @@ public final class AdminOperations {
                     "DELETE",
                     DeleteRequest.parser(),
                     SchemaRequests::deletion,
-                    changes -> Needs.each(changes.deletes(), Needs::change),
+                    changes -> Needs.each(changes.deletes(), Needs::deletion),
                     (node, call) ->
                             node.accessChanges.inForce(
                                     call.connection().admissions(), node.changes.delete(call)));
@@ -333,8 +333,7 @@ public final class AdminOperations {
     private AdminOperations() {}
 
     private static Needs pausing(GroupRequest request) {
-        return Needs.group(Right.MANAGE, request.getNamespace(), request.getName())
-                .or(CLUSTER_OPERATE);
+        return Needs.pausing(request.getNamespace(), request.getName()).or(CLUSTER_OPERATE);
     }
 
     /** A search by key shows which keys the input holds. */

@@ -154,7 +154,10 @@ final class DoorAudit {
     }
 
     private static boolean concernsSecurity(Change change) {
-        return Kind.of(change.getObject().getKind()).filter(Kind::isAccess).isPresent()
+        return Kind.of(change.getObject().getKind())
+                        .filter(kind ->
+                                kind.isAccess() || kind == Kind.PLUGIN || kind == Kind.ACCOUNT)
+                        .isPresent()
                 || change.getObject().getNamespace().equals(NamespaceName.SYSTEM.value());
     }
 

@@ -4,6 +4,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.RoleSpec.ClusterRight;
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class CompiledRole {
     private static final Set<String> CLUSTER_STREAMS = Set.of("events", "metrics");
 
+    private static final Verb[] CHANGING = {
+        Verb.MANAGE, Verb.CONNECTORS, Verb.JOBS, Verb.ACCOUNTS, Verb.PLUGINS
+    };
+
     private record Grant(NamePatterns namespaces, NamePatterns names) {}
 
     private final ClusterRight cluster;
@@ -35,6 +40,7 @@ final class CompiledRole {
     private final List<Grant> pipelines = new ArrayList<>();
 
     private volatile @Nullable Set<Target> inputs;
+    private volatile @Nullable Set<Needs.On> implied;
 
     CompiledRole(RoleSpec spec, MetadataView view) {
         this.cluster = spec.cluster();
@@ -60,7 +66,7 @@ final class CompiledRole {
 
     boolean allows(Right right, Target target) {
         Verb verb = right.verb();
-        if (byCluster(right, target)) {
+        if (byCluster(right, target) || byWork(right, target)) {
             return true;
         }
         return verb != null
@@ -87,6 +93,60 @@ final class CompiledRole {
         };
     }
 
+    private boolean byWork(Right right, Target target) {
+        if (target instanceof Target.Named named && right == Right.WORK) {
+            return hasAny(named.namespace(), Verb.WORK);
+        }
+        if (target instanceof Target.Named named
+                && right == Right.REPORTS
+                && hasAny(named.namespace(), Verb.CONNECTORS, Verb.JOBS)) {
+            return true;
+        }
+        Set<Needs.On> rights = implied();
+        return !rights.isEmpty() && rights.contains(new Needs.On(right, target));
+    }
+
+    /**
+     * Workers get the rights that the documents use. Viewers see the objects that a status needs.
+     */
+    private Set<Needs.On> implied() {
+        Set<Needs.On> rights = implied;
+        if (rights == null) {
+            rights = new HashSet<>();
+            for (SchemaObject.WorkInfo work : view.work()) {
+                if (Owned.TASKS.belongsTo(work.spec()) && sees(Target.of(work.ref()))) {
+                    imply(work, rights);
+                }
+            }
+            implied = rights;
+        }
+        return rights;
+    }
+
+    private void imply(SchemaObject.WorkInfo work, Set<Needs.On> rights) {
+        String namespace = work.ref().namespace();
+        boolean works = hasAny(namespace, Verb.WORK);
+        rights.add(
+                new Needs.On(
+                        Right.REPORTS, new Target.Named(Kind.NAMESPACE, namespace, namespace)));
+        for (Needs.On used : WorkNeeds.ofData(namespace, work.spec())) {
+            if (works) {
+                rights.add(used);
+            }
+            if (used.target() instanceof Target.Stage stage) {
+                rights.add(
+                        new Needs.On(
+                                Right.VIEW,
+                                new Target.Named(
+                                        Kind.PIPELINE,
+                                        namespace,
+                                        stage.pipeline().name().value())));
+            } else if (works || used.right() == Right.CONSUME) {
+                rights.add(new Needs.On(Right.VIEW, used.target()));
+            }
+        }
+    }
+
     private static boolean isViewing(Right right, Target target) {
         return right == Right.VIEW
                 || right == Right.CLUSTER_VIEW
@@ -109,12 +169,15 @@ final class CompiledRole {
                                     || has(Verb.CONSUME, named)
                                     || inputs().contains(named);
                     case PIPELINE -> matches(pipelines, named.namespace(), named.name());
-                    case GROUP, ROLE, ISSUER, USER, TOKEN, CONNECTOR, JOB, ACCOUNT, PLUGIN -> false;
+                    // A push must see every document that pins a version.
+                    case CONNECTOR, JOB -> hasAny(named.namespace(), Verb.WORK, Verb.PLUGINS);
+                    case ACCOUNT, PLUGIN -> hasAny(named.namespace(), Verb.WORK);
+                    case GROUP, ROLE, ISSUER, USER, TOKEN -> false;
                 };
     }
 
     private boolean oversees(Target.Named named) {
-        return has(Verb.VIEW, named) || has(Verb.MANAGE, named);
+        return has(Verb.VIEW, named) || changes(named);
     }
 
     /** A client reaches a group or a pipeline through the leaders of its stream. */
@@ -123,12 +186,12 @@ final class CompiledRole {
         if (streams == null) {
             streams = new HashSet<>();
             for (SchemaObject.GroupInfo group : view.groups()) {
-                if (sees(Target.of(group.ref()))) {
+                if (!Owned.isOwned(group.ref().name()) && sees(Target.of(group.ref()))) {
                     streams.add(Target.stream(group.name().sibling(group.spec().stream())));
                 }
             }
             for (SchemaObject.PipelineInfo pipeline : view.pipelines()) {
-                if (sees(Target.of(pipeline.ref()))) {
+                if (allows(Right.VIEW, Target.of(pipeline.ref()))) {
                     streams.add(Target.stream(pipeline.name().sibling(pipeline.spec().input())));
                 }
             }
@@ -145,27 +208,34 @@ final class CompiledRole {
                                 view.streams(),
                                 view.groups(),
                                 view.pipelines(),
+                                view.work(),
                                 view.access().roles(),
                                 view.access().issuers())
                         .<SchemaObject>flatMap(Collection::stream)
                         .filter(object -> isOf(branch, object.meta().managed()))
                         .map(object -> Target.of(object.ref()))
                         .toList();
-        return grants.containsKey(Verb.MANAGE)
+        return Stream.of(CHANGING).anyMatch(grants::containsKey)
                 && (objects.isEmpty()
                         || objects.stream()
                                 .anyMatch(named ->
                                         named.kind() == Kind.NAMESPACE
-                                                ? managesIn(named.name())
-                                                : has(Verb.MANAGE, named)));
+                                                ? hasAny(named.name(), CHANGING)
+                                                : changes(named)));
     }
 
     private static boolean isOf(String branch, @Nullable Managed managed) {
         return managed != null && managed.branch().equals(branch);
     }
 
-    private boolean managesIn(String namespace) {
-        return grants.getOrDefault(Verb.MANAGE, List.of()).stream()
+    private boolean changes(Target.Named named) {
+        Verb verb = Right.toChange(named.kind()).verb();
+        return verb != null && has(verb, named);
+    }
+
+    private boolean hasAny(String namespace, Verb... verbs) {
+        return Stream.of(verbs)
+                .flatMap(verb -> grants.getOrDefault(verb, List.of()).stream())
                 .anyMatch(grant -> grant.namespaces.matchesNamespace(namespace));
     }
 

@@ -35,7 +35,7 @@ final class DocumentNeeds {
                 add(needs, pipeline.name(), pipeline.spec());
             }
             case DesiredObject.DesiredWork work ->
-                    needs.add(Needs.change(ObjectRef.namespace(work.name().namespace())));
+                    needs.add(WorkNeeds.ofAuthor(work.ref(), work.spec()));
             case DesiredObject.DesiredNamespace _,
                     DesiredObject.DesiredStream _,
                     DesiredObject.DesiredRole _,
@@ -57,10 +57,11 @@ final class DocumentNeeds {
                     needs.clear();
             case SchemaObject.GroupInfo group -> add(needs, group.name(), group.spec());
             case SchemaObject.PipelineInfo pipeline -> add(needs, pipeline.name(), pipeline.spec());
+            case SchemaObject.WorkInfo work ->
+                    needs.add(WorkNeeds.ofAuthor(work.ref(), work.spec()));
             case SchemaObject.NamespaceInfo _,
                     SchemaObject.StreamInfo _,
                     SchemaObject.RoleInfo _,
-                    SchemaObject.WorkInfo _,
                     SchemaObject.IssuerInfo _ -> {}
         }
         return new Needs.All(needs);

@@ -8,6 +8,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TopicNames;
@@ -96,6 +97,8 @@ public final class Guard {
             case Needs.OnStage stage -> stage(stage);
             case Needs.OnTopics(List<String> names) -> topics(names);
             case Needs.OfDocument(DesiredObject document) -> document(document);
+            case Needs.OfExpiry(ObjectRef job) ->
+                    refusal(WorkNeeds.ofExpiry(metadata.get(), job, System.currentTimeMillis()));
             case Needs.OfChannel(long channel) -> refusal(channels.apply(channel));
             case Needs.All(List<Needs> parts) -> all(parts);
             case Needs.Either(Needs first, Needs second) -> {
@@ -115,7 +118,16 @@ public final class Guard {
     }
 
     private @Nullable Failure ask(Right right, Target target) {
-        return allows(right, target) ? null : Refusals.forbidden(caller.identity(), right, target);
+        return allows(right, target) ? null : forbidden(right, target);
+    }
+
+    /**
+     * No rule names an owned object, so its refusal names the right that is missing on its owner.
+     */
+    private Failure forbidden(Right right, Target target) {
+        Needs ofOwner = OwnedNeeds.of(metadata.get(), right, target);
+        Failure cause = ofOwner == null ? null : refusal(ofOwner);
+        return cause != null ? cause : Refusals.forbidden(caller.identity(), right, target);
     }
 
     private @Nullable Failure all(List<Needs> parts) {
@@ -130,6 +142,11 @@ public final class Guard {
 
     private @Nullable Failure document(DesiredObject document) {
         Failure refusal = refusal(DocumentNeeds.of(document));
+        if (refusal == null
+                && document instanceof DesiredObject.DesiredWork work
+                && work.spec().kind() == Kind.ACCOUNT) {
+            return refusal(WorkNeeds.ofAccount(metadata.get(), work));
+        }
         SchemaObject present = refusal == null ? metadata.get().object(document.ref()) : null;
         return present == null ? refusal : refusal(DocumentNeeds.toReplace(present, document));
     }
@@ -239,7 +256,7 @@ public final class Guard {
             return null;
         }
         return used == null || used.contains(Right.VIEW, id) || shows(object)
-                ? Refusals.forbidden(caller.identity(), right, target)
+                ? forbidden(right, target)
                 : Refusals.unknown(object.ref().kind(), id);
     }
 

@@ -8,6 +8,7 @@ import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.TxRequest;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** The rights that one request needs, with the names and ids that the request uses. */
@@ -45,6 +46,9 @@ public sealed interface Needs {
     /** The needs with which the caller opened a channel. */
     record OfChannel(long channel) implements Needs {}
 
+    /** {@link Right#WORK}, once the job is older than its {@code keep}. */
+    record OfExpiry(ObjectRef job) implements Needs {}
+
     record All(List<Needs> parts) implements Needs {
         public All {
             parts = parts.isEmpty() ? List.of(EVERY_CALLER) : List.copyOf(parts);
@@ -75,7 +79,13 @@ public sealed interface Needs {
 
     /** The right to change or delete an object. */
     static Needs change(ObjectRef ref) {
-        return object(isForAdmins(ref) ? Right.CLUSTER_ADMIN : Right.MANAGE, ref);
+        return object(isForAdmins(ref) ? Right.CLUSTER_ADMIN : Right.toChange(ref.kind()), ref);
+    }
+
+    /** An owned stream goes only with its owner. Workers delete the jobs that have expired. */
+    static Needs deletion(ObjectRef ref) {
+        ObjectRef whole = Objects.requireNonNullElse(OwnedNeeds.owner(Target.of(ref)), ref);
+        return whole.kind() == Kind.JOB ? change(whole).or(new OfExpiry(whole)) : change(whole);
     }
 
     /** Returns true if no rule of a role allows a change of the object. */
@@ -108,6 +118,17 @@ public sealed interface Needs {
     static Needs group(Right right, String namespace, String name) {
         String within = namespace.isEmpty() ? NamespaceName.DEFAULT.value() : namespace;
         return new On(right, new Target.Named(Kind.GROUP, within, name));
+    }
+
+    /** The right to pause or resume a group, other than that of an operator. */
+    static Needs pausing(String namespace, String name) {
+        ObjectRef owner =
+                OwnedNeeds.owner(
+                        new Target.Named(
+                                Kind.GROUP,
+                                namespace.isEmpty() ? NamespaceName.DEFAULT.value() : namespace,
+                                name));
+        return owner != null ? change(owner) : group(Right.MANAGE, namespace, name);
     }
 
     static Needs partition(Right right, long controlGroup) {

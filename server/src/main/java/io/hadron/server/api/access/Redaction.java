@@ -21,9 +21,11 @@ import java.util.regex.Pattern;
 public record Redaction(Guard guard) {
     private static final String OTHER = "another object";
     private static final String HIDDEN = "(needs the right consume)";
-    private static final String NAME = "([\\w-]+)/([\\w.-]+)";
+    private static final String NAME = "([\\w-]+)/([\\w.~-]+)";
     private static final Pattern OBJECT =
-            Pattern.compile("\\b(Stream/|Group/|Pipeline/|the group |the pipeline )" + NAME);
+            Pattern.compile(
+                    "\\b(Stream/|Group/|Pipeline/|Connector/|Job/|Account/|Plugin/|the group |the pipeline )"
+                            + NAME);
 
     /** A ring of pipelines names its streams without their kind. */
     private static final Pattern BARE_STREAM = Pattern.compile("(?<= )()" + NAME + "(?= ->|$)");
@@ -138,6 +140,10 @@ public record Redaction(Guard guard) {
                             switch (found.group(1)) {
                                 case "Group/", "the group " -> Kind.GROUP;
                                 case "Pipeline/", "the pipeline " -> Kind.PIPELINE;
+                                case "Connector/" -> Kind.CONNECTOR;
+                                case "Job/" -> Kind.JOB;
+                                case "Account/" -> Kind.ACCOUNT;
+                                case "Plugin/" -> Kind.PLUGIN;
                                 default -> Kind.STREAM;
                             };
                     return guard.allows(

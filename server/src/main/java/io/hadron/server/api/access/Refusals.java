@@ -45,6 +45,12 @@ final class Refusals {
                             TOPICS_LISTEN,
                             VIEW,
                             MANAGE,
+                            CONNECTORS,
+                            JOBS,
+                            ACCOUNTS,
+                            PLUGINS,
+                            WORK,
+                            REPORTS,
                             CLUSTER_VIEW,
                             CLUSTER_OPERATE,
                             CLUSTER_ADMIN ->
@@ -113,8 +119,10 @@ final class Refusals {
                     case GROUP -> "groups, with consume on its stream, to join; manage to change";
                     case PIPELINE ->
                             "stages: [\"" + safe(named.name()) + "/*\"] to work, manage to change";
-                    case NAMESPACE, ROLE, ISSUER, USER, TOKEN, CONNECTOR, JOB, ACCOUNT, PLUGIN ->
-                            "";
+                    case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
+                            word(Right.toChange(named.kind()))
+                                    + " to change, work: true for a worker";
+                    case NAMESPACE, ROLE, ISSUER, USER, TOKEN -> "";
                 };
         return jobs.isEmpty() ? "" : " (instead of view: " + jobs + ")";
     }
@@ -148,7 +156,11 @@ final class Refusals {
 
     private static String allow(String namespace, Right right, String pattern) {
         String within = namespace.isEmpty() ? "" : "namespace: " + safe(namespace) + ", ";
-        return "allow: [{" + within + word(right) + ": [\"" + safe(pattern) + "\"]}]";
+        return "allow: [{"
+                + within
+                + word(right)
+                + (right == Right.WORK ? ": true" : ": [\"" + safe(pattern) + "\"]")
+                + "}]";
     }
 
     private static String word(Right right) {

@@ -1,5 +1,6 @@
 package io.hadron.server.api.access;
 
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.RoleSpec.Verb;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,18 @@ public enum Right {
     VIEW,
     /** Change or delete an object, or change its progress. */
     MANAGE,
+    /** Change, delete or pause a connector. */
+    CONNECTORS,
+    /** Submit, cancel or delete a job. */
+    JOBS,
+    /** Change an account, or name it in a document. */
+    ACCOUNTS,
+    /** Push or delete a plugin. */
+    PLUGINS,
+    /** Be a worker of a namespace. */
+    WORK,
+    /** Read the reports of a namespace's workers. Other rights imply it. */
+    REPORTS,
     /** See nodes and transactions. */
     CLUSTER_VIEW,
     /** Drain, cordon, rebalance, pause, retry and abort. */
@@ -36,6 +49,18 @@ public enum Right {
     /** Use the caller's own channels and transactions, and operations that show no object. */
     EVERY_CALLER;
 
+    /** Returns the right that changes an object of this kind. */
+    static Right toChange(Kind kind) {
+        return switch (kind) {
+            case STREAM, GROUP, PIPELINE -> MANAGE;
+            case CONNECTOR -> CONNECTORS;
+            case JOB -> JOBS;
+            case ACCOUNT -> ACCOUNTS;
+            case PLUGIN -> PLUGINS;
+            case NAMESPACE, ROLE, ISSUER, USER, TOKEN -> CLUSTER_ADMIN;
+        };
+    }
+
     /** Returns the field of a role's rule that grants this right, or null if no rule does. */
     @Nullable Verb verb() {
         return switch (this) {
@@ -48,7 +73,13 @@ public enum Right {
             case TOPICS_LISTEN -> Verb.TOPICS_LISTEN;
             case VIEW -> Verb.VIEW;
             case MANAGE -> Verb.MANAGE;
-            case CLUSTER_VIEW, CLUSTER_OPERATE, CLUSTER_ADMIN, NODE, LOGIN, EVERY_CALLER -> null;
+            case CONNECTORS -> Verb.CONNECTORS;
+            case JOBS -> Verb.JOBS;
+            case ACCOUNTS -> Verb.ACCOUNTS;
+            case PLUGINS -> Verb.PLUGINS;
+            case WORK -> Verb.WORK;
+            case REPORTS, CLUSTER_VIEW, CLUSTER_OPERATE, CLUSTER_ADMIN, NODE, LOGIN, EVERY_CALLER ->
+                    null;
         };
     }
 }

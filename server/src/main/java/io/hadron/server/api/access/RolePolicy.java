@@ -48,6 +48,10 @@ public final class RolePolicy implements Policy {
 
     @Override
     public boolean allows(Caller caller, Right right, Target target) {
+        Needs ofOwner = OwnedNeeds.of(view, right, target);
+        if (ofOwner != null) {
+            return meets(caller, ofOwner);
+        }
         Identity who = caller.identity();
         return switch (who.kind()) {
             case ANONYMOUS -> false;
@@ -62,6 +66,18 @@ public final class RolePolicy implements Policy {
                             || (right == Right.VIEW && target.equals(TRANSACTIONS))
                             || byRoles(who.roles(), right, target)
                             || (right == Right.VIEW && seesAsMember(who.roles(), target));
+        };
+    }
+
+    /** The parts may come from different roles. */
+    private boolean meets(Caller caller, Needs needs) {
+        return switch (needs) {
+            case Needs.On(Right right, Target target) -> allows(caller, right, target);
+            case Needs.All(List<Needs> parts) ->
+                    parts.stream().allMatch(part -> meets(caller, part));
+            case Needs.Either(Needs first, Needs second) ->
+                    meets(caller, first) || meets(caller, second);
+            case Needs _ -> false;
         };
     }
 
