@@ -23,7 +23,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,6 +67,7 @@ public final class PluginOperations {
             WorkSpec spec =
                     document.spec()
                             .with("sha256", file.sha256())
+                            .with("size", Long.toString(file.size()))
                             .with(
                                     PluginStore.TYPES,
                                     file.types().isEmpty() ? null : String.join(",", file.types()));
@@ -86,7 +86,7 @@ public final class PluginOperations {
                 DdlRenderer.yaml(
                         QualifiedName.of(plugin.namespace(), plugin.name()),
                         Labels.NONE,
-                        new WorkSpec(Kind.PLUGIN, new TreeMap<>())));
+                        WorkSpec.of(Kind.PLUGIN)));
     }
 
     private static Document present(Documents documents, ObjectRef plugin) {

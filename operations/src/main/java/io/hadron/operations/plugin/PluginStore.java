@@ -33,7 +33,7 @@ import java.util.function.LongConsumer;
 /** The stored versions of one Plugin. Its document names the current version. */
 public final class PluginStore {
     /** The field of a Plugin that lists the types of its current version. */
-    static final String TYPES = "config.types";
+    static final String TYPES = "types";
 
     static final int CHUNK_BYTES = 512 << 10;
 
