@@ -17,6 +17,7 @@ import io.hadron.cli.group.GroupCommand;
 import io.hadron.cli.job.JobCommand;
 import io.hadron.cli.outbox.OutboxCommand;
 import io.hadron.cli.pipeline.PipelineCommand;
+import io.hadron.cli.plugin.PluginCommand;
 import io.hadron.cli.schema.ApplyCommand;
 import io.hadron.cli.schema.DeleteCommand;
 import io.hadron.cli.schema.DescribeCommand;
@@ -61,6 +62,7 @@ final class CommandList {
                     TxCommand.class,
                     OutboxCommand.class,
                     JobCommand.class,
+                    PluginCommand.class,
                     ClusterCommand.class,
                     NodeCommand.class,
                     LoginCommand.class,

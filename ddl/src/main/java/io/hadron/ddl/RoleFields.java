@@ -107,8 +107,7 @@ final class RoleFields {
         }
         rule.patterns()
                 .forEach((verb, patterns) ->
-                        fields.put(
-                                verb.text(), verb == RoleSpec.Verb.WORK ? Boolean.TRUE : patterns));
+                        fields.put(verb.text(), verb == RoleSpec.Verb.WORK ? true : patterns));
         return fields;
     }
 

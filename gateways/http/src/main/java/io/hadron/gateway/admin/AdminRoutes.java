@@ -18,6 +18,7 @@ public final class AdminRoutes {
                         GroupRoutes.routes(polls),
                         TransactionRoutes.routes(),
                         JobRoutes.routes(),
+                        PluginRoutes.routes(),
                         PipelineRoutes.routes(polls),
                         AccessRoutes.routes())
                 .flatMap(List::stream)

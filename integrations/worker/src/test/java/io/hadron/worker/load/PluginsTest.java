@@ -172,7 +172,7 @@ class PluginsTest {
                 () ->
                         pushes.admin()
                                 .pipelines()
-                                .instance(tenant.name() + "/flow", "0/0")
+                                .instance(tenant.name() + "/flow", "0-0")
                                 .toString();
         await("the rejection", () -> timeline.get().contains("wrong key"));
         assertThat(timeline.get() + worker.report())

@@ -29,7 +29,11 @@ final class OwnedNeeds {
      * Returns null for a target without an owner. A refusal advises the first of two alternatives.
      */
     static @Nullable Needs of(MetadataView view, Right right, Target target) {
-        if (!(target instanceof Target.Named named) || !(owner(named) instanceof ObjectRef owner)) {
+        if (!(target instanceof Target.Named named)) {
+            return null;
+        }
+        ObjectRef owner = owner(named);
+        if (owner == null) {
             return null;
         }
         Owned part = Owned.part(named.name());
