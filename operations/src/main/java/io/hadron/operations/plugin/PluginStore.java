@@ -7,10 +7,10 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
-import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.work.CatchUp;
 import io.hadron.operations.work.Document;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The stored versions of one Plugin. Its document names the current version. */
 public final class PluginStore {
@@ -74,18 +75,13 @@ public final class PluginStore {
     /** Has only the last upload of equal files. */
     private NavigableMap<Long, PluginVersion> byOffset() {
         NavigableMap<Long, PluginVersion> found = new TreeMap<>();
-        PartitionOffsets range = offsets(versions);
-        if (range.records() == 0) {
-            return found;
-        }
         try (Reader reader = client.reader(versions).bufferBytes(CHUNK_BYTES).open()) {
-            while (found.isEmpty() || found.lastKey() < range.committedEnd() - 1) {
-                Message record = next(reader);
+            for (Message record = next(reader); record != null; record = next(reader)) {
                 found.put(
                         record.offset(), PluginVersion.decode(String.valueOf(record.valueText())));
             }
         }
-        long firstChunk = offsets(chunks).lowMark();
+        long firstChunk = firstChunk();
         Set<String> newer = new HashSet<>();
         found.reversed()
                 .values()
@@ -118,7 +114,7 @@ public final class PluginStore {
         try (Publisher publisher = client.publisher(versions, SMALL)) {
             publisher.publish(Event.record(null, version.encode()));
         }
-        if (offsets(chunks).lowMark() > version.first()) {
+        if (firstChunk() > version.first()) {
             throw new OperationFailure(
                     FailureKind.CONFLICT,
                     "later pushes of " + name + " have overtaken this one, which had no effect",
@@ -138,6 +134,9 @@ public final class PluginStore {
             Message chunk;
             do {
                 chunk = next(reader);
+                if (chunk == null) {
+                    return false;
+                }
                 byte[] bytes = version.upload().equals(chunk.keyText()) ? chunk.value() : null;
                 if (bytes != null) {
                     size += bytes.length;
@@ -166,13 +165,14 @@ public final class PluginStore {
         }
     }
 
-    private PartitionOffsets offsets(String stream) {
-        return client.admin().offsets(stream, StartAt.first()).getFirst();
+    private long firstChunk() {
+        return client.admin().offsets(chunks, StartAt.first()).getFirst().lowMark();
     }
 
-    private Message next(Reader reader) {
-        Message record = reader.poll(SILENCE);
-        if (record == null) {
+    /** Returns null at the end of the stream. */
+    private @Nullable Message next(Reader reader) {
+        Message record = CatchUp.next(reader, SILENCE);
+        if (record == null && !reader.caughtUp()) {
             throw new OperationFailure(
                     FailureKind.UNAVAILABLE,
                     "the cluster has stopped sending the plugin " + name,
