@@ -2,6 +2,7 @@ package io.hadron.worker.context;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.core.model.Kind;
 import io.hadron.operations.work.Document;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,10 +78,15 @@ public final class Scope implements AutoCloseable {
 
     /** A context with the document's {@code config}. */
     public Context context() {
+        Map<String, String> config = new TreeMap<>(document.spec().config());
+        if (document.kind() == Kind.CONNECTOR) {
+            // A connector has only one piece of code, which gets both maps.
+            document.spec().settings().forEach(config::putIfAbsent);
+        }
         return new DocumentContext(
                 site,
                 this,
-                new TextSettings("spec.config", document.spec().config()),
+                new TextSettings("spec.config", config),
                 _ -> {
                     throw new Fatal("Only the code of a job can call finishJob.");
                 });
