@@ -1,7 +1,7 @@
 package io.hadron.worker.program;
 
 import io.hadron.plugin.Context;
-import io.hadron.plugin.Fatal;
+import io.hadron.plugin.Unusable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -33,7 +33,7 @@ record Launcher(Workspace workspace, List<String> command, Context context, Cons
             Map<String, String> variables, String section, String name, String value) {
         Charset charset = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
         if (value.indexOf(0) >= 0 || !charset.newEncoder().canEncode(value)) {
-            throw new Fatal(
+            throw new Unusable(
                     "The value of "
                             + name
                             + " cannot be passed to a program. Remove its NUL characters, and start the worker with LC_ALL=C.UTF-8.");
@@ -62,7 +62,7 @@ record Launcher(Workspace workspace, List<String> command, Context context, Cons
     boolean flag(String name) {
         String value = context.config().text(name, "false");
         if (!value.equals("true") && !value.equals("false")) {
-            throw new Fatal("config." + name + " is " + value + ". Write true or false.");
+            throw new Unusable("config." + name + " is " + value + ". Write true or false.");
         }
         return value.equals("true");
     }

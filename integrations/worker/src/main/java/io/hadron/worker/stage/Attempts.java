@@ -6,11 +6,14 @@ import io.hadron.client.StageTask;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.RetryAfter;
+import io.hadron.plugin.Unusable;
 import io.hadron.worker.context.Scope;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a plugin's handler. Timelines store the reasons of failures, so secrets are removed here.
@@ -19,6 +22,7 @@ final class Attempts implements StageHandler {
     private final Scope scope;
     private final StageHandler handler;
     private final Map<Thread, Long> begunNanos = new HashMap<>();
+    private volatile @Nullable Unusable unusable;
 
     Attempts(Scope scope, StageHandler handler) {
         this.scope = scope;
@@ -45,6 +49,9 @@ final class Attempts implements StageHandler {
         }
         try {
             return Objects.requireNonNull(handler.handle(task), "the handler returned null");
+        } catch (Unusable e) {
+            unusable = e;
+            return StageOutcome.retryLater(scope.describe(e));
         } catch (Fatal e) {
             return StageOutcome.reject(scope.describe(e));
         } catch (RetryAfter e) {
@@ -60,6 +67,11 @@ final class Attempts implements StageHandler {
                 var _ = Thread.interrupted();
             }
         }
+    }
+
+    /** A failure of the whole handler, such as a missing secret, that would fail every task. */
+    Optional<Unusable> unusable() {
+        return Optional.ofNullable(unusable);
     }
 
     private String noted(String counter, String reason) {

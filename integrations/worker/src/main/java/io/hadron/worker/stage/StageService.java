@@ -42,11 +42,13 @@ public final class StageService implements Service {
                 if (mayWork()) {
                     work();
                 }
+                attempts.unusable()
+                        .ifPresent(cause -> {
+                            throw cause;
+                        });
             } while (sleep());
-        } catch (InterruptedException e) {
-            attempts.abort();
-            throw e;
         } finally {
+            attempts.abort();
             watch.interrupt();
         }
     }
@@ -79,7 +81,10 @@ public final class StageService implements Service {
     }
 
     private boolean mayWork() {
-        return !paused && !scope.lowMemory() && stopped.getCount() > 0;
+        return !paused
+                && !scope.lowMemory()
+                && stopped.getCount() > 0
+                && attempts.unusable().isEmpty();
     }
 
     /** Returns false after a stop. */

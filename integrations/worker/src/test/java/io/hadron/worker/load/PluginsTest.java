@@ -18,6 +18,7 @@ import io.hadron.operations.work.Documents;
 import io.hadron.operations.work.Report;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
+import io.hadron.plugin.SinkFactory;
 import io.hadron.plugin.SourceFactory;
 import io.hadron.plugin.StageFactory;
 import io.hadron.worker.Tenant;
@@ -172,7 +173,9 @@ class PluginsTest {
                 () ->
                         pushes.admin()
                                 .pipelines()
-                                .instance(tenant.name() + "/flow", "0-0")
+                                .instance(
+                                        tenant.name() + "/flow",
+                                        "0/" + tenant.records("in").getFirst().offset())
                                 .toString();
         await("the rejection", () -> timeline.get().contains("wrong key"));
         assertThat(timeline.get() + worker.report())
@@ -181,17 +184,31 @@ class PluginsTest {
     }
 
     @Test
-    void aProgramHandlesAStageButNoLoop() throws Exception {
-        Files.writeString(tenant.secrets().resolve("crm-key"), "open-sesame");
+    void aSecretThatAHandlerLacksParksTheConnectorAndNotItsTask() throws Exception {
+        pushes.push("code", Pushes.jar("a", Samples.Stamp.class));
+        tenant.apply(PIPELINE);
+        publish("in", "leak");
+        Worker worker = worker("w1");
+        await("the parking", () -> worker.report().toString().contains("PARKED"));
+        assertThat(worker.report().work().getFirst().counters()).containsOnlyKeys("retried");
+    }
+
+    @Test
+    void aProgramHandlesAStageOnceItsSecretExistsButNoLoop() throws Exception {
         pushes.push(
                 "code",
                 Pushes.bytes(
                         "read task; echo '{\"outputs\": {\"out\": {\"value\": \"'$PLUGIN_CONFIG_WORD'\"}}}'"));
         assertThatThrownBy(() -> tenant.apply(PIPELINE.replace("stream: out", "stream: in")))
                 .isInstanceOf(HadronException.InvalidDdl.class);
-        tenant.apply(PIPELINE.replace("run: code", "run: code, config: {word: yes}"));
-        worker("w1");
+        tenant.apply(
+                PIPELINE.replace(
+                        "run: code", "run: code, config: {lines: true}, settings: {word: yes}"));
         publish("in", "a");
+        Worker worker = worker("w1");
+        await("the failure at open", () -> worker.report().toString().contains("crm-key"));
+        assertThat(worker.report().work().getFirst().counters()).isEmpty();
+        Files.writeString(tenant.secrets().resolve("crm-key"), "open-sesame");
         await("the output", () -> tenant.values("out").equals(List.of("yes")));
     }
 
@@ -289,6 +306,16 @@ class PluginsTest {
                     .hasMessageContaining("[aws, rival]");
             find(catalog, Use.SOURCE, "s3@" + aws).close();
             find(given, Use.SOURCE, "s3").close();
+        }
+    }
+
+    @Test
+    void aPluginIsFetchedAfterARestartOfTheNode() {
+        pushes.push("code", Pushes.bytes("true"));
+        CLUSTER.withoutNode(() -> {});
+        try (Catalog catalog = catalog();
+                Code code = find(catalog, Use.SINK, "code")) {
+            assertThat(code.factory()).isInstanceOf(SinkFactory.class);
         }
     }
 
