@@ -79,7 +79,7 @@ final class Walls {
                                             "client", "control", "core", "proto", "raft", "server",
                                             "storage")),
                             Map.entry("spring", List.of("client", "proto")),
-                            // Of the server, the command line calls only the certificate authority.
+                            // Of the server, it calls the certificate authority and the log queue.
                             Map.entry(
                                     "cli",
                                     List.of(
@@ -91,6 +91,7 @@ final class Walls {
                                             "outbox",
                                             "proto",
                                             "server.certs",
+                                            "server.logging",
                                             "plugin",
                                             "worker")),
                             Map.entry("plugin", List.of("client")),
