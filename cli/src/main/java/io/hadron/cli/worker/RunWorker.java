@@ -5,6 +5,7 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.outbox.MetricsPort;
@@ -99,6 +100,14 @@ final class RunWorker extends CliCommand {
             session.output().print("ready " + flags.name() + "\n");
             session.output().flush();
             new CountDownLatch(1).await();
+        } catch (HadronException.NotFound e) {
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
+                    "the cluster has no namespace "
+                            + session.target().namespace()
+                            + ", or is too old for workers",
+                    "check -n with hadron get namespaces, and the feature level with hadron cluster status",
+                    e);
         } catch (InterruptedException _) {
             log.say(endWithInput ? "Stopping." : "Stopping. Running work has 30 s to finish.");
             // The probes keep answering during the drain.
