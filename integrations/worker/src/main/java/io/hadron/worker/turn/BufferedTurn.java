@@ -7,7 +7,7 @@ import io.hadron.core.model.DurationText;
 import io.hadron.core.model.Kind;
 import io.hadron.operations.work.Task;
 import io.hadron.plugin.Fatal;
-import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.worker.context.RecordSize;
 import io.hadron.worker.context.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +19,6 @@ import java.util.Map;
 final class BufferedTurn implements Turn {
     /** Each record of an OutTable is a batch, and a transaction has at most 10,000 batches. */
     private static final int MAX_ID_RECORDS = 4_000;
-
-    private static final long EMPTY_RECORD = BatchBuilder.singleRecordBound(0, 0, List.of());
 
     private record Write(String stream, Event event, boolean once) {}
 
@@ -56,17 +54,7 @@ final class BufferedTurn implements Turn {
         if (outputs.isEmpty()) {
             maxRecords = scope.stream(output()).outTable() ? MAX_ID_RECORDS : MAX_RECORDS;
         }
-        long size = sizeOf(record);
-        if (size > maxRecordSize()) {
-            throw new Fatal(
-                    "A record has "
-                            + size
-                            + " bytes, but "
-                            + output()
-                            + " takes at most "
-                            + maxRecordSize
-                            + ". Raise the stream's maxRecordSize.");
-        }
+        long size = RecordSize.checked(record, output(), maxRecordSize());
         if (full()) {
             requireRoom();
         }
@@ -85,16 +73,6 @@ final class BufferedTurn implements Turn {
                                     ? "Split its input into smaller files."
                                     : "Return a checkpoint when Emitter.full() is true."));
         }
-    }
-
-    private static long sizeOf(Event record) {
-        byte[] key = record.key();
-        byte[] value = record.value();
-        return BatchBuilder.singleRecordBound(
-                        key == null ? 0 : key.length,
-                        value == null ? 0 : value.length,
-                        record.headers())
-                - EMPTY_RECORD;
     }
 
     private String output() {
@@ -125,7 +103,7 @@ final class BufferedTurn implements Turn {
     @Override
     public void truncate(int mark) {
         while (outputs.size() > mark) {
-            outputBytes -= sizeOf(outputs.removeLast());
+            outputBytes -= RecordSize.of(outputs.removeLast());
         }
     }
 
@@ -164,13 +142,13 @@ final class BufferedTurn implements Turn {
     @Override
     public void publish(String stream, Event event) {
         writes.add(new Write(stream, event, false));
-        otherBytes += sizeOf(event);
+        otherBytes += RecordSize.of(event);
     }
 
     @Override
     public void publishOnce(String stream, Event event) {
         writes.add(new Write(stream, event, true));
-        otherBytes += sizeOf(event);
+        otherBytes += RecordSize.of(event);
     }
 
     @Override
