@@ -17,6 +17,9 @@ public interface Emitter {
     /** True when the turn holds 8 MiB or 10,000 records. A source then returns its checkpoint. */
     boolean full();
 
-    /** The largest record that the output takes, in bytes of key, value and headers. */
+    /**
+     * The largest record that the output takes, in bytes of key, value and headers. It is 0 for a
+     * sink without an output.
+     */
     int maxRecordSize();
 }

@@ -10,6 +10,8 @@ import java.util.List;
 public interface Sink extends AutoCloseable {
     /**
      * Returns when the other system has stored the batch. After an exception the batch comes again.
+     * After a {@link Fatal} its halves come, until one message fails alone and is parked. Throw
+     * {@link Unusable} if no message is at fault.
      */
     void write(List<Message> batch, Emitter out) throws Exception;
 

@@ -1,0 +1,88 @@
+package io.hadron.worker.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hadron.client.Message;
+import io.hadron.plugin.Fatal;
+import io.hadron.proto.batch.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A parked record that has come back through {@code tasks}, with the position and the headers that
+ * it had in the input.
+ */
+record Retried(Message copy, String stream, int partition, long offset, List<RecordHeader> headers)
+        implements Message {
+    private static final String PREFIX = "hadron-dl-";
+
+    /**
+     * Each parking appends its headers, and the input may itself hold dead letters. The last
+     * headers that name another stream than {@code tasks} count.
+     *
+     * @throws Fatal if the copy is incomplete
+     */
+    static Retried of(Message copy) {
+        List<RecordHeader> all = copy.headers();
+        Map<String, String> marks = new HashMap<>();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            String name = all.get(i).key();
+            byte[] value = all.get(i).value();
+            if (name.startsWith(PREFIX) && value != null) {
+                String text = new String(value, UTF_8);
+                marks.put(name.substring(PREFIX.length()), text);
+                if (name.equals(PREFIX + "stream") && !text.equals(copy.stream())) {
+                    return restore(copy, text, marks, all.subList(0, i));
+                }
+            }
+        }
+        throw incomplete();
+    }
+
+    private static Retried restore(
+            Message copy, String stream, Map<String, String> marks, List<RecordHeader> headers) {
+        String partition = marks.getOrDefault("partition", "");
+        String offset = marks.getOrDefault("offset", "");
+        if (marks.containsKey("lost")
+                || marks.containsKey("truncated")
+                || !partition.matches("\\d{1,9}")
+                || !offset.matches("\\d{1,18}")) {
+            throw incomplete();
+        }
+        return new Retried(
+                copy, stream, Integer.parseInt(partition), Long.parseLong(offset), headers);
+    }
+
+    private static Fatal incomplete() {
+        return new Fatal(
+                "The parked copy lacks a part of its record, so it is not sent. Publish the record to the input again.");
+    }
+
+    @Override
+    public long term() {
+        return copy.term();
+    }
+
+    @Override
+    public long timestamp() {
+        return copy.timestamp();
+    }
+
+    @Override
+    public @Nullable ByteBuffer keyBuffer() {
+        return copy.keyBuffer();
+    }
+
+    @Override
+    public @Nullable ByteBuffer valueBuffer() {
+        return copy.valueBuffer();
+    }
+
+    @Override
+    public String toString() {
+        return stream + "/" + partition + "/" + offset;
+    }
+}

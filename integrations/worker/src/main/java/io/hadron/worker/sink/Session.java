@@ -1,0 +1,185 @@
+package io.hadron.worker.sink;
+
+import io.hadron.client.Consumer;
+import io.hadron.client.Delivery;
+import io.hadron.client.DeliveryBatch;
+import io.hadron.core.model.Owned;
+import io.hadron.plugin.Fatal;
+import io.hadron.worker.context.Scope;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The subscriptions of a sink and their messages. Closing gives all unwritten messages back.
+ * Thread-safe.
+ */
+final class Session implements AutoCloseable {
+    private static final Duration LONG_POLL = Duration.ofMinutes(1);
+
+    private final Scope scope;
+    private final Backlog backlog;
+    private final RetryRule rule;
+    private final BooleanSupplier confirmed;
+    private final List<Consumer> consumers = new CopyOnWriteArrayList<>();
+    private final Set<Delivery> failing = new HashSet<>();
+    private volatile @Nullable Throwable failure;
+    private volatile boolean ending;
+    private volatile boolean stale;
+
+    Session(Scope scope, Backlog backlog, RetryRule rule, BooleanSupplier confirmed) {
+        this.scope = scope;
+        this.backlog = backlog;
+        this.rule = rule;
+        this.confirmed = confirmed;
+    }
+
+    void subscribe(String stream, Owned group, int credit) {
+        Consumer consumer =
+                scope.client()
+                        .subscription(stream)
+                        .group(scope.document().ownedName(group))
+                        .member(scope.worker())
+                        .maxInFlight(credit)
+                        .onError(this::unsettled)
+                        .open();
+        consumers.add(consumer);
+        Thread.ofVirtual()
+                .name("worker-sink-intake")
+                .start(() -> {
+                    try {
+                        while (!ending) {
+                            admit(consumer.pollBatch(credit, LONG_POLL), group == Owned.TASKS);
+                        }
+                    } catch (Throwable e) {
+                        fail(e);
+                    }
+                });
+    }
+
+    /**
+     * Another worker may have the waiting messages by now. Writing them late would break the order
+     * of their keys.
+     */
+    private void unsettled(String what, Throwable error) {
+        if (!stale) {
+            stale = true;
+            scope.activity().warn(what + ": " + scope.describe(error));
+        }
+    }
+
+    private void admit(DeliveryBatch deliveries, boolean retried) {
+        List<Held> held = new ArrayList<>(deliveries.size());
+        for (Delivery delivery : deliveries) {
+            try {
+                held.add(
+                        retried
+                                ? Held.of(delivery, Retried.of(delivery), Held.RETRIED)
+                                : Held.of(delivery, delivery, delivery.partition()));
+            } catch (Fatal e) {
+                delivery.reject(scope.describe(e));
+            }
+        }
+        backlog.add(held);
+    }
+
+    @Nullable Batch next() throws InterruptedException {
+        return backlog.take();
+    }
+
+    /** Once false, it stays false: a batch that was left out comes again only in a new session. */
+    boolean mayWrite() {
+        if (!confirmed.getAsBoolean()) {
+            stale = true;
+        }
+        return !stale && failure == null;
+    }
+
+    void written(Batch batch) {
+        rule.succeeded(System.nanoTime());
+        scope.activity().progressed(batch.held().size());
+        if (batch.failures() > 0) {
+            left(batch.first());
+        }
+    }
+
+    void failed(Batch written, Throwable cause) {
+        if (stale) {
+            return;
+        }
+        Batch batch = written.failed(System.nanoTime());
+        Held first = batch.first();
+        RetryRule.Verdict verdict =
+                rule.failed(batch, cause, backlog.isCrowded(first.lane()), System.nanoTime());
+        if (verdict.holdsAll()) {
+            backlog.hold(verdict.delay());
+        }
+        switch (verdict.fate()) {
+            case RETRY -> {
+                show(first, cause);
+                backlog.retry(batch, verdict.delay());
+            }
+            case SPLIT -> batch.halves().forEach(half -> backlog.retry(half, verdict.delay()));
+            case STEP_ASIDE -> {
+                first.delivery().nack(verdict.delay());
+                scope.activity().mishap(cause);
+                left(first);
+            }
+            case PARK -> {
+                String reason = scope.describe(cause);
+                first.delivery().reject(reason);
+                scope.activity().warn("parked " + first.message() + ": " + reason);
+                left(first);
+            }
+        }
+    }
+
+    private synchronized void show(Held message, Throwable cause) {
+        if (!stale) {
+            failing.add(message.delivery());
+            scope.activity().retrying(this, cause);
+        }
+    }
+
+    private synchronized void left(Held message) {
+        if (failing.remove(message.delivery()) && failing.isEmpty()) {
+            scope.activity().recovered(this);
+        }
+    }
+
+    synchronized void fail(Throwable cause) {
+        if (!ending && failure == null) {
+            failure = cause;
+        }
+    }
+
+    void throwFailure() throws Exception {
+        Throwable cause = failure;
+        if (cause != null) {
+            throw cause instanceof Exception exception ? exception : new ExecutionException(cause);
+        }
+    }
+
+    void end(boolean flush) {
+        ending = true;
+        backlog.end(flush);
+    }
+
+    /** Starts no further write, and ignores the failures of running ones. */
+    synchronized void abandon() {
+        stale = true;
+        end(false);
+        scope.activity().recovered(this);
+    }
+
+    @Override
+    public void close() {
+        consumers.forEach(Consumer::close);
+    }
+}

@@ -1,0 +1,124 @@
+package io.hadron.worker.sink;
+
+import io.hadron.core.model.Owned;
+import io.hadron.operations.work.Document;
+import io.hadron.plugin.Batching;
+import io.hadron.plugin.Sink;
+import io.hadron.worker.context.Scope;
+import io.hadron.worker.host.PausableService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * Feeds a sink from its input and from its retried records. A pause or low memory gives the window
+ * back, so that nothing fetched ahead is written or kept.
+ */
+public final class SinkService extends PausableService {
+    private static final Duration LOOK = Duration.ofMillis(50);
+
+    private final Sink sink;
+    private final Batching batching;
+    private final RetryRule rule;
+    private boolean slow;
+
+    /** The scope closes the sink. */
+    public SinkService(Scope scope, Sink sink) {
+        super(scope);
+        this.sink = scope.own(Objects.requireNonNull(sink, "the factory returned null"));
+        this.batching = sink.batching();
+        this.rule = new RetryRule(scope.timing(), System.nanoTime());
+    }
+
+    @Override
+    protected boolean isAble() {
+        return isConfirmed() && !scope.lowMemory();
+    }
+
+    @Override
+    protected void work() throws Exception {
+        Document document = scope.document();
+        Window window = Window.of(scope, batching);
+        Backlog backlog = new Backlog(batching, window, document.spec().keyOrdered());
+        Session session = new Session(scope, backlog, rule, this::isConfirmed);
+        List<Writer> writers =
+                Stream.generate(() -> new Writer(scope, sink, session))
+                        .limit(Math.min(document.spec().parallel(), window.input()))
+                        .toList();
+        Thread review =
+                Thread.ofVirtual()
+                        .name("worker-sink-review")
+                        .start(() -> review(window, backlog, session));
+        try {
+            session.subscribe(
+                    document.namespace() + "/" + document.spec().input(),
+                    Owned.INPUT,
+                    window.input());
+            session.subscribe(
+                    document.owned(Owned.TASKS), Owned.TASKS, window.credit(Held.RETRIED));
+            writers.forEach(writer -> writer.thread().start());
+            while (goesOn() && session.mayWrite() && review.isAlive()) {
+                watch(writers);
+            }
+            finish(session, writers);
+            session.throwFailure();
+        } finally {
+            session.abandon();
+            review.interrupt();
+            writers.forEach(Writer::abort);
+            session.close();
+            showSlow(false);
+            // The sink is closed after its last call. The host does not wait for code that hangs.
+            if (writers.stream().anyMatch(writer -> writer.thread().isAlive())) {
+                var _ = scope.<AutoCloseable>own(() -> join(writers));
+            }
+        }
+    }
+
+    /** Returns when the input has changed so that it needs another window. */
+    private void review(Window window, Backlog backlog, Session session) {
+        try {
+            do {
+                Thread.sleep(scope.timing().poll());
+                backlog.probe();
+            } while (window.equals(Window.of(scope, batching)));
+        } catch (InterruptedException | RuntimeException e) {
+            session.fail(e);
+        }
+    }
+
+    private void finish(Session session, List<Writer> writers) throws Exception {
+        session.end(batching.linger().isPositive());
+        for (Writer writer : writers) {
+            while (!writer.thread().join(LOOK)) {
+                writers.forEach(Writer::stopWaiting);
+                watch(writers);
+            }
+        }
+    }
+
+    private void watch(List<Writer> writers) throws TimeoutException {
+        if (!writers.stream().allMatch(Writer::enforceTimeout)) {
+            throw new TimeoutException(
+                    "A write ignores the interrupt at its timeout. If this lasts, restart worker "
+                            + scope.worker()
+                            + ".");
+        }
+        showSlow(writers.stream().anyMatch(writer -> writer.isWritingFor(scope.timing().lease())));
+    }
+
+    private void showSlow(boolean now) {
+        if (now != slow) {
+            slow = now;
+            scope.activity().note(now ? "A write waits for the other system." : "");
+        }
+    }
+
+    private static void join(List<Writer> writers) throws InterruptedException {
+        for (Writer writer : writers) {
+            writer.thread().join();
+        }
+    }
+}
