@@ -1,0 +1,117 @@
+package io.hadron.worker.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Unusable;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secrets of an Account for HTTP: {@code ca} holds trusted certificates, and each other one is
+ * a header. Thread-safe.
+ */
+final class Credentials {
+    private static final String AUTHORITY = "ca";
+    private static final Set<String> RESERVED =
+            Set.of(
+                    "host",
+                    "connection",
+                    "content-length",
+                    "content-type",
+                    "transfer-encoding",
+                    "expect",
+                    "upgrade",
+                    "idempotency-key");
+
+    /** Calls within this time share one read of the files, which costs more than a call. */
+    private static final long SHARED_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final Context context;
+    private String headers = "";
+    private long readNanos = System.nanoTime() - SHARED_NANOS;
+    private String trusted = "";
+    private @Nullable SSLSocketFactory tls;
+
+    Credentials(Context context) {
+        this.context = context;
+    }
+
+    static boolean isHeaderValue(String text) {
+        return text.chars().allMatch(c -> c >= ' ' && c <= '~');
+    }
+
+    /** Whole header lines. */
+    synchronized String headers() {
+        long now = System.nanoTime();
+        if (now - readNanos >= SHARED_NANOS) {
+            headers =
+                    context.secretNames().stream()
+                            .filter(name -> !name.equals(AUTHORITY))
+                            .map(this::header)
+                            .collect(Collectors.joining());
+            readNanos = now;
+        }
+        return headers;
+    }
+
+    private String header(String name) {
+        if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+            throw new Unusable(
+                    "A secret cannot set the header " + name + ". Remove it from the Account.");
+        }
+        String value = context.secret(name);
+        if (!isHeaderValue(value)) {
+            throw new Unusable(
+                    "The secret for the header "
+                            + name
+                            + " is not one line of ASCII. Keep only the header's value in its file.");
+        }
+        return name + ": " + value + "\r\n";
+    }
+
+    synchronized SSLSocketFactory tls() {
+        if (!context.secretNames().contains(AUTHORITY)) {
+            return (SSLSocketFactory) SSLSocketFactory.getDefault();
+        }
+        String pem = context.secret(AUTHORITY);
+        if (tls == null || !pem.equals(trusted)) {
+            tls = trusting(pem);
+            trusted = pem;
+        }
+        return tls;
+    }
+
+    private static SSLSocketFactory trusting(String pem) {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (Certificate each :
+                    CertificateFactory.getInstance("X.509")
+                            .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+                store.setCertificateEntry("ca" + store.size(), each);
+            }
+            TrustManagerFactory trust =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new Unusable(
+                    "The secret ca cannot be read as certificates. Save only certificates in its file, as PEM.");
+        }
+    }
+}
