@@ -35,6 +35,7 @@ public final class Connector {
 
     private final OutboxConfig config;
     private final HadronClient client;
+    private final Supervisor supervisor;
     private final Notices notices;
     private final OutboxMetrics metrics;
     private final Targets targets;
@@ -57,11 +58,22 @@ public final class Connector {
      */
     public Connector(
             OutboxConfig config, HadronClient client, String namespace, Consumer<String> say) {
+        this(config, client, namespace, say, Supervisor.NONE);
+    }
+
+    /** Creates a connector that runs within another program. */
+    public Connector(
+            OutboxConfig config,
+            HadronClient client,
+            String namespace,
+            Consumer<String> say,
+            Supervisor supervisor) {
+        this.supervisor = supervisor;
         this.config = config;
         this.client = client;
         this.notices = new Notices(config.database(), say);
-        this.metrics = new OutboxMetrics(config);
-        this.targets = new Targets(client, namespace);
+        this.metrics = new OutboxMetrics(config, supervisor);
+        this.targets = new Targets(client, namespace, supervisor);
         this.relay = new Relay(config, client, targets, notices, metrics);
     }
 
@@ -107,6 +119,7 @@ public final class Connector {
 
     private boolean sessions() throws InterruptedException {
         while (!stopping) {
+            config.database().useLogin(supervisor.login());
             try (Session session = Session.open(config, notices)) {
                 work(session);
             } catch (Changed e) {
@@ -208,7 +221,8 @@ public final class Connector {
                         + config.table()
                         + " to "
                         + Objects.requireNonNullElse(config.stream(), "the streams that they name")
-                        + " (Ctrl-C ends); columns: "
+                        + (supervisor.equals(Supervisor.NONE) ? " (Ctrl-C ends)" : "")
+                        + "; columns: "
                         + table.columns().summary());
     }
 
@@ -219,6 +233,7 @@ public final class Connector {
             metrics.serve(table);
             List<Row> rows = relay.read(table);
             if (!rows.isEmpty()) {
+                supervisor.beforeBatch();
                 publish(rows, session, table);
                 continue;
             }
@@ -246,6 +261,7 @@ public final class Connector {
     }
 
     private void succeeded() {
+        supervisor.succeeded();
         hasWorked = true;
         refusedSinceNanos = null;
         lastTrouble = "";
@@ -269,6 +285,7 @@ public final class Connector {
         if (stopping) {
             return;
         }
+        supervisor.failed(text);
         if (!text.equals(lastTrouble) || System.nanoTime() - lastTroubleNanos > REPEAT_NANOS) {
             notices.say(text + "; trying again");
             lastTrouble = text;

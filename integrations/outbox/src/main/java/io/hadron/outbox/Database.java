@@ -53,6 +53,10 @@ final class Database {
         return database;
     }
 
+    void useLogin(Map<String, String> values) {
+        login.putAll(values);
+    }
+
     Dialect dialect() {
         return dialect;
     }

@@ -15,6 +15,7 @@ final class OutboxMetrics implements AutoCloseable {
     private static final long WORKER_SECONDS = 5;
 
     private final OutboxConfig config;
+    private final Supervisor supervisor;
     private final LongAdder published = new LongAdder();
     private final LongAdder duplicates = new LongAdder();
     private final LongAdder refused = new LongAdder();
@@ -23,7 +24,8 @@ final class OutboxMetrics implements AutoCloseable {
     private volatile @Nullable CompletableFuture<TableStatus> wanted;
     private @Nullable MetricsPort server;
 
-    OutboxMetrics(OutboxConfig config) {
+    OutboxMetrics(OutboxConfig config, Supervisor supervisor) {
+        this.supervisor = supervisor;
         this.config = config;
     }
 
@@ -49,7 +51,9 @@ final class OutboxMetrics implements AutoCloseable {
     }
 
     void count(Round round) {
-        published.add(round.confirmed().size() - round.duplicates());
+        int stored = round.confirmed().size() - round.duplicates();
+        supervisor.afterBatch(stored, round.refused().size());
+        published.add(stored);
         duplicates.add(round.duplicates());
         refused.add(round.refused().size());
     }

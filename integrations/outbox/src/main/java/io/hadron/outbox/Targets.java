@@ -36,12 +36,14 @@ final class Targets implements AutoCloseable {
 
     private final HadronClient client;
     private final String namespace;
+    private final Supervisor supervisor;
     private final Map<String, Target> targets = new ConcurrentHashMap<>();
 
     /**
      * @param namespace the namespace of names without one
      */
-    Targets(HadronClient client, String namespace) {
+    Targets(HadronClient client, String namespace, Supervisor supervisor) {
+        this.supervisor = supervisor;
         this.client = client;
         this.namespace = namespace;
     }
@@ -86,6 +88,11 @@ final class Targets implements AutoCloseable {
     }
 
     private Target open(String name) {
+        if (!supervisor.allows(name)) {
+            throw new OutboxException(
+                    name + " is not the output of the connector",
+                    "give each stream its own table and connector");
+        }
         String advice = "create it with: hadron stream create " + name + " --out-table integer";
         try {
             List<StreamMetadata> found = metadata(name);

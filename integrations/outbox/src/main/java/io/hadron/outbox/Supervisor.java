@@ -1,0 +1,32 @@
+package io.hadron.outbox;
+
+import java.util.Map;
+
+/** The program that runs a {@link Connector}. The connector's thread calls it. */
+public interface Supervisor {
+    /** For a connector that runs as a command. */
+    Supervisor NONE = new Supervisor() {};
+
+    /**
+     * Gives {@code user} and {@code password} for the next connection, in place of those in the
+     * settings.
+     */
+    default Map<String, String> login() {
+        return Map.of();
+    }
+
+    /** Returns false to refuse the rows for a stream, which is named with its namespace. */
+    default boolean allows(String stream) {
+        return true;
+    }
+
+    /** May delay the next batch. */
+    default void beforeBatch() throws InterruptedException {}
+
+    default void afterBatch(int published, int refused) {}
+
+    /** The connector tries again. */
+    default void failed(String problem) {}
+
+    default void succeeded() {}
+}

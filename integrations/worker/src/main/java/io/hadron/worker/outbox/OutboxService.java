@@ -1,0 +1,97 @@
+package io.hadron.worker.outbox;
+
+import io.hadron.outbox.Connector;
+import io.hadron.outbox.OutboxException;
+import io.hadron.outbox.Supervisor;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Unusable;
+import io.hadron.worker.context.Scope;
+import io.hadron.worker.host.PausableService;
+import java.util.Map;
+import java.util.concurrent.Executors;
+
+/**
+ * Runs the connector for an out table. The lock in the database lets one worker publish; the others
+ * stand by.
+ */
+public final class OutboxService extends PausableService implements Supervisor {
+    /** The name in documents. The type has no factory, since it needs the worker's client. */
+    public static final String TYPE = "outbox";
+
+    private final Context context;
+    private final String output;
+
+    public OutboxService(Scope scope) {
+        super(scope);
+        this.context = scope.context();
+        this.output = scope.output().orElseThrow();
+    }
+
+    @Override
+    protected boolean isAble() {
+        return !scope.lowMemory();
+    }
+
+    @Override
+    protected void work() throws Exception {
+        try {
+            Connector connector =
+                    new Connector(
+                            OutboxSettings.of(context, output),
+                            scope.client(),
+                            scope.document().namespace(),
+                            this::say,
+                            this);
+            runUntilPause(Executors.callable(connector::run));
+        } catch (OutboxException e) {
+            throw new Unusable(
+                    e.getMessage()
+                            + "; "
+                            + e.advice().replace("database.url", "the Account's endpoint")
+                            + ".");
+        } finally {
+            scope.activity().note("");
+            succeeded();
+        }
+    }
+
+    private void say(String text) {
+        scope.activity().note(text);
+        scope.activity().warn(text);
+    }
+
+    @Override
+    public Map<String, String> login() {
+        return OutboxSettings.login(context);
+    }
+
+    /** The author of the document has shown a right only to its output. */
+    @Override
+    public boolean allows(String stream) {
+        return stream.equals(output);
+    }
+
+    @Override
+    public void beforeBatch() throws InterruptedException {
+        context.permit();
+    }
+
+    @Override
+    public void afterBatch(int published, int refused) {
+        scope.activity().progressed(published);
+        context.count("refused", refused);
+    }
+
+    @Override
+    public void failed(String problem) {
+        scope.activity()
+                .retrying(
+                        this,
+                        new IllegalStateException(problem.endsWith(".") ? problem : problem + "."));
+    }
+
+    @Override
+    public void succeeded() {
+        scope.activity().recovered(this);
+    }
+}

@@ -1,0 +1,98 @@
+package io.hadron.worker.outbox;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.ddl.SourceFile;
+import io.hadron.outbox.OutboxConfig;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Unusable;
+import java.net.URL;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Makes the connector's settings from a document and its Account. */
+final class OutboxSettings {
+    private static final String PASSWORD = "password";
+    private static final Pattern URL =
+            Pattern.compile(
+                    "jdbc:(?:postgresql|mariadb|mysql)://[\\w.:,\\[\\]-]+/[\\w.%$-]*(?:\\?(.*))?");
+
+    /**
+     * Other options can load classes or use files, which the author of an Account must not do on a
+     * worker.
+     */
+    private static final List<String> OPTIONS =
+            List.of(
+                    "allowPublicKeyRetrieval",
+                    "ApplicationName",
+                    "connectTimeout",
+                    "currentSchema",
+                    "ssl",
+                    "sslmode",
+                    "sslMode",
+                    "targetServerType",
+                    "tcpKeepAlive",
+                    "user");
+
+    private OutboxSettings() {}
+
+    static OutboxConfig of(Context context, String output) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        context.config()
+                .all()
+                .forEach((name, value) -> {
+                    int dot = name.indexOf('.');
+                    (dot < 0 ? root : root.withObjectProperty(name.substring(0, dot)))
+                            .put(name.substring(dot + 1), value);
+                });
+        if (root.has("batch")) {
+            root.put("batch", context.config().number("batch", 0));
+        }
+        root.put("stream", output);
+        root.putObject("database").put("url", checked(context.account().text("endpoint")));
+        return OutboxConfig.parse(new SourceFile("spec.config", root.toString()), Map.of());
+    }
+
+    /** Reads the user and the password. */
+    static Map<String, String> login(Context context) {
+        Map<String, String> login = new HashMap<>();
+        Optional.ofNullable(context.account().all().get("config.user"))
+                .ifPresent(user -> login.put("user", user));
+        for (String name : context.secretNames()) {
+            if (!name.equals("user") && !name.equals(PASSWORD)) {
+                throw new Unusable(
+                        "A database has no use for the secret "
+                                + name
+                                + ". Name the Account's secret password.");
+            }
+            login.put(name, context.secret(name));
+        }
+        return login;
+    }
+
+    static String checked(String url) {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches()) {
+            throw new Unusable(
+                    "The Account's endpoint is no URL of a database. Write it as jdbc:postgresql://HOST:PORT/DATABASE, or with mariadb or mysql.");
+        }
+        if (parts.group(1) != null
+                && !Stream.of(parts.group(1).split("&", -1)).allMatch(OutboxSettings::isAllowed)) {
+            throw new Unusable(
+                    "The Account's endpoint has an option that workers refuse. Use only: "
+                            + String.join(", ", OPTIONS)
+                            + ".");
+        }
+        return url;
+    }
+
+    private static boolean isAllowed(String option) {
+        return option.matches("\\w+=[\\w.,%-]*")
+                && OPTIONS.contains(option.substring(0, option.indexOf('=')));
+    }
+}
