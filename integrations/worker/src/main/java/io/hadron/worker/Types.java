@@ -11,6 +11,8 @@ import io.hadron.plugin.Context;
 import io.hadron.plugin.Factory;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.FileStore;
+import io.hadron.plugin.ListenerFactory;
+import io.hadron.plugin.SinkFactory;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.SourceFactory;
 import io.hadron.plugin.StageFactory;
@@ -21,9 +23,13 @@ import io.hadron.worker.context.Site;
 import io.hadron.worker.file.FileSource;
 import io.hadron.worker.host.Opener;
 import io.hadron.worker.job.JobTasks;
+import io.hadron.worker.listen.ListenerService;
 import io.hadron.worker.load.Catalog;
 import io.hadron.worker.load.Code;
+import io.hadron.worker.outbox.OutboxService;
 import io.hadron.worker.plan.FirstPlan;
+import io.hadron.worker.rate.Permits;
+import io.hadron.worker.sink.SinkService;
 import io.hadron.worker.source.SourceTasks;
 import io.hadron.worker.source.Starts;
 import io.hadron.worker.stage.StageService;
@@ -68,13 +74,20 @@ final class Types implements Opener, Site.Parts, AutoCloseable {
             FirstPlan.publish(scope.client(), scope.document());
             return new Tasks(new ChangesTasks(scope));
         }
-        if (scope.document().owns(Owned.PROGRESS)
-                && factory(scope, Use.SOURCE, spec.source()) instanceof SourceFactory sources) {
+        if (spec.sink() != null) {
+            SinkFactory sinks = (SinkFactory) factory(scope, Use.SINK, spec.sink());
+            return new Serves(new SinkService(scope, sinks.open(scope.context())));
+        }
+        if (OutboxService.TYPE.equals(spec.get("source"))) {
+            return new Serves(new OutboxService(scope));
+        }
+        Factory factory = factory(scope, Use.SOURCE, spec.source());
+        if (factory instanceof SourceFactory sources) {
             FirstPlan.publish(scope.client(), scope.document());
             return new Tasks(
                     new SourceTasks(scope, new Lazy<>(() -> sources.open(scope.context()))));
         }
-        throw new Refusal(new Fatal("This worker has no code for the document."));
+        return new Serves(new ListenerService(scope, (ListenerFactory) factory));
     }
 
     /** Holds the version of the code until the scope is closed. */
@@ -93,7 +106,7 @@ final class Types implements Opener, Site.Parts, AutoCloseable {
 
     @Override
     public Site.Permit permit(Scope scope) {
-        return () -> {};
+        return new Permits(scope);
     }
 
     @Override
