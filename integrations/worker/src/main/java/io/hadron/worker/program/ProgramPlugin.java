@@ -1,8 +1,6 @@
 package io.hadron.worker.program;
 
 import io.hadron.client.StageHandler;
-import io.hadron.client.StageOutcome;
-import io.hadron.client.StageTask;
 import io.hadron.operations.data.RecordJson;
 import io.hadron.operations.pipeline.TaskLines;
 import io.hadron.operations.plugin.Use;
@@ -85,29 +83,11 @@ public final class ProgramPlugin {
         @Override
         public StageHandler open(Context context) {
             Launcher launcher = launchers.apply(context);
-            return new LimitedStage(
-                    context,
-                    new StagePrograms(
-                            () ->
-                                    launcher.start(
-                                            launcher.builder(List.of()), Program.MAX_LINE_BYTES),
-                            launcher.flag("lines"),
-                            new TaskLines(launcher.flag("jsonValues")),
-                            launcher.log()));
-        }
-    }
-
-    private record LimitedStage(Context context, StagePrograms programs)
-            implements StageHandler, AutoCloseable {
-        @Override
-        public StageOutcome handle(StageTask task) throws IOException, InterruptedException {
-            context.permit();
-            return programs.handle(task);
-        }
-
-        @Override
-        public void close() {
-            programs.close();
+            return new StagePrograms(
+                    () -> launcher.start(launcher.builder(List.of()), Program.MAX_LINE_BYTES),
+                    launcher.flag("lines"),
+                    new TaskLines(launcher.flag("jsonValues")),
+                    launcher.log());
         }
     }
 }

@@ -4,10 +4,12 @@ import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import io.hadron.core.model.WorkSpec;
+import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.RetryAfter;
 import io.hadron.plugin.Unusable;
 import io.hadron.worker.context.Scope;
+import io.hadron.worker.rate.Permits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attempts implements StageHandler {
     private final Scope scope;
+    private final Context context;
     private final StageHandler handler;
     private final Map<Thread, Long> begunNanos = new HashMap<>();
     private volatile @Nullable Unusable unusable;
 
     Attempts(Scope scope, StageHandler handler) {
         this.scope = scope;
+        this.context = scope.context();
         this.handler = handler;
     }
 
@@ -48,7 +52,9 @@ final class Attempts implements StageHandler {
             begunNanos.put(Thread.currentThread(), System.nanoTime());
         }
         try {
-            return Objects.requireNonNull(handler.handle(task), "the handler returned null");
+            context.permit();
+            return Objects.requireNonNull(
+                    Permits.prepaid(() -> handler.handle(task)), "the handler returned null");
         } catch (Unusable e) {
             unusable = e;
             return StageOutcome.retryLater(scope.describe(e));

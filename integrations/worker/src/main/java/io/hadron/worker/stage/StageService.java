@@ -1,30 +1,25 @@
 package io.hadron.worker.stage;
 
-import io.hadron.client.HadronException;
 import io.hadron.client.StageHandler;
 import io.hadron.client.StageWorker;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.worker.context.Scope;
-import io.hadron.worker.host.Service;
+import io.hadron.worker.host.PausableService;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Works on a stage, except while the connector is paused or memory is low. */
-public final class StageService implements Service {
+public final class StageService extends PausableService {
     private static final int MAX_IN_FLIGHT = 4_096;
     private static final int MAX_INPUT_BYTES = 1 << 20;
 
-    private final Scope scope;
     private final WorkSpec spec;
     private final Attempts attempts;
-    private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile boolean paused = true;
 
     /** The scope closes a handler that is {@link AutoCloseable}. */
     public StageService(Scope scope, StageHandler handler) {
-        this.scope = scope;
+        super(scope);
         this.spec = scope.document().spec();
         this.attempts =
                 new Attempts(scope, Objects.requireNonNull(handler, "the factory returned null"));
@@ -34,41 +29,25 @@ public final class StageService implements Service {
     }
 
     @Override
-    public void run() throws InterruptedException {
-        paused = isPaused();
-        Thread watch = Thread.ofVirtual().name("stage-pause").start(this::followPause);
-        try {
-            do {
-                if (mayWork()) {
-                    work();
-                }
-                attempts.unusable()
-                        .ifPresent(cause -> {
-                            throw cause;
-                        });
-            } while (sleep());
-        } finally {
-            attempts.abort();
-            watch.interrupt();
-        }
+    protected boolean isAble() {
+        return !scope.lowMemory();
     }
 
-    private void work() throws InterruptedException {
+    @Override
+    protected void work() throws InterruptedException {
         StageWorker worker =
                 scope.client()
                         .stage(
                                 scope.document().namespace() + "/" + spec.pipeline(),
                                 Objects.requireNonNull(spec.stageName()))
                         .name(scope.worker())
-                        .maxInFlight(
-                                scope.window(
-                                        Math.min(spec.parallel(), MAX_IN_FLIGHT), MAX_INPUT_BYTES))
+                        .maxInFlight(inFlight())
                         .onError((what, error) ->
                                 scope.activity().mishap(new IllegalStateException(what, error)))
                         .handle(attempts);
         Thread closing = Thread.ofVirtual().name("stage-close").unstarted(worker::close);
         try {
-            while (sleep() && mayWork() && !worker.await(Duration.ZERO)) {
+            while (goesOn() && attempts.unusable().isEmpty() && !worker.await(Duration.ZERO)) {
                 attempts.interruptLate();
             }
         } finally {
@@ -78,43 +57,23 @@ public final class StageService implements Service {
         while (!closing.join(scope.timing().poll())) {
             attempts.interruptLate();
         }
-    }
-
-    private boolean mayWork() {
-        return !paused
-                && !scope.lowMemory()
-                && stopped.getCount() > 0
-                && attempts.unusable().isEmpty();
-    }
-
-    /** Returns false after a stop. */
-    private boolean sleep() throws InterruptedException {
-        return !stopped.await(scope.timing().poll().toNanos() / 5, TimeUnit.NANOSECONDS);
-    }
-
-    private boolean isPaused() {
-        return scope.client().admin().group(scope.document().group()).paused();
-    }
-
-    /** Has its own thread, so that a silent cluster delays no stop. */
-    private void followPause() {
-        try {
-            while (!stopped.await(scope.timing().poll().toNanos(), TimeUnit.NANOSECONDS)) {
-                try {
-                    paused = isPaused();
-                } catch (HadronException e) {
-                    if (stopped.getCount() > 0) {
-                        scope.activity().mishap(e);
-                    }
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (attempts.unusable().isPresent()) {
+            throw attempts.unusable().orElseThrow();
         }
     }
 
+    /** The time of a task runs while it waits for a permit, so a low rate allows fewer tasks. */
+    private int inFlight() {
+        double rate =
+                Stream.concat(Stream.of(scope.document()), Stream.ofNullable(scope.account()))
+                        .mapToDouble(each -> each.spec().rate())
+                        .filter(each -> each > 0)
+                        .reduce(MAX_IN_FLIGHT, Math::min);
+        return scope.window(Math.min(spec.parallel(), (int) Math.ceil(rate)), MAX_INPUT_BYTES);
+    }
+
     @Override
-    public void stop() {
-        stopped.countDown();
+    public void close() {
+        attempts.abort();
     }
 }

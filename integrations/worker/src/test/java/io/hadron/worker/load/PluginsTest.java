@@ -203,7 +203,8 @@ class PluginsTest {
                 .isInstanceOf(HadronException.InvalidDdl.class);
         tenant.apply(
                 PIPELINE.replace(
-                        "run: code", "run: code, config: {lines: true}, settings: {word: yes}"));
+                        "run: code",
+                        "run: code, rate: 50, config: {lines: true}, settings: {word: yes}"));
         publish("in", "a");
         Worker worker = worker("w1");
         await("the failure at open", () -> worker.report().toString().contains("crm-key"));
