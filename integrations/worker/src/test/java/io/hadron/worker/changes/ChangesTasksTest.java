@@ -15,7 +15,10 @@ import io.hadron.worker.Tenant;
 import io.hadron.worker.TestCluster;
 import io.hadron.worker.Worker;
 import io.hadron.worker.turn.Turn;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,20 +46,12 @@ class ChangesTasksTest {
     }
 
     @BeforeEach
-    void apply() {
+    void applyTheExampleOfTheGuide() throws IOException {
         tenant.apply(
-                """
-                {kind: Stream, metadata: {name: raw}}
-                ---
-                {kind: Stream, metadata: {name: out}}
-                ---
-                kind: Connector
-                metadata: {name: news}
-                spec:
-                  source: changes
-                  config: {stream: raw, id: sku, revision: rev, format: version, changed: [price]}
-                  output: out
-                """);
+                "{kind: Stream, metadata: {name: raw}}\n---\n{kind: Stream, metadata: {name: out}}");
+        tenant.apply(
+                Files.readString(Path.of("../../docs/guide/revisions.md"))
+                        .split("```(yaml)?", -1)[1]);
     }
 
     private static String item(int sku, int revision, int price) {
