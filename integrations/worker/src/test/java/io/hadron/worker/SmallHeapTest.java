@@ -52,7 +52,7 @@ class SmallHeapTest extends WithWorkers {
         public Sink open(Context context) {
             return (batch, out) -> {
                 for (Message message : batch) {
-                    if (message.offset() == 0) {
+                    if ("first".equals(message.valueText())) {
                         fill();
                     }
                     out.emit(Event.record(null, message.value()));

@@ -216,7 +216,7 @@ class TurnsTest extends WithWorkers {
     @Test
     void aTaskOfANewerFormatIsKeptAndReported() {
         connect("");
-        submit(Event.record(null, new byte[] {2}));
+        long original = submit(Event.record(null, new byte[] {2}));
         Worker worker = worker("w1", 1, read -> read.emit("others go on").done());
         awaitWork(worker, work -> work.error().contains("newer format 2"));
         awaitOutput("others go on");
@@ -225,7 +225,7 @@ class TurnsTest extends WithWorkers {
                 () ->
                         tenant.records(tenant.document("c").owned(Owned.TASKS)).stream()
                                 .anyMatch(task ->
-                                        task.offset() > 0 && "\2".equals(task.valueText())));
+                                        task.offset() > original && "\2".equals(task.valueText())));
     }
 
     @Test

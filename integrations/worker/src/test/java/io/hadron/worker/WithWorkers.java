@@ -67,9 +67,9 @@ abstract class WithWorkers {
         return Task.decode(tenant.records(parked).getFirst());
     }
 
-    void submit(Event task) {
+    long submit(Event task) {
         try (Publisher tasks = tenant.client().publisher(tenant.document("c").owned(Owned.TASKS))) {
-            tasks.publish(task);
+            return tasks.publish(task).offset();
         }
     }
 
