@@ -33,6 +33,7 @@ import io.hadron.cli.tools.DoctorCommand;
 import io.hadron.cli.tools.LauncherCommands;
 import io.hadron.cli.topic.TopicCommand;
 import io.hadron.cli.transaction.TxCommand;
+import io.hadron.cli.worker.WorkerCommand;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine;
@@ -61,6 +62,7 @@ final class CommandList {
                     TopicCommand.class,
                     TxCommand.class,
                     OutboxCommand.class,
+                    WorkerCommand.class,
                     JobCommand.class,
                     PluginCommand.class,
                     ClusterCommand.class,
