@@ -36,6 +36,7 @@ public final class BuiltInTypes {
 
     private static final Setting POLL = optional("poll", duration("1ms", "7d"));
     private static final Setting START = optional("start", ValueRule::start);
+    private static final Setting ON_LOSS = optional("onLoss", word("park", "continue"));
     private static final Setting HTTP_PATH = optional("path", ValueRule::httpPath);
     private static final Setting PATH = optional("path", _ -> {});
 
@@ -88,8 +89,11 @@ public final class BuiltInTypes {
             List.of(
                     source("directory", Set.of(Trait.FOR_CONNECTORS, Trait.FOR_JOBS), FILES),
                     source("s3", Set.of(Trait.values()), plus(FILES, required("bucket", TEXT))),
-                    source("kinesis", REMOTE, List.of(required("stream", TEXT), START, POLL)),
-                    source("kafka", REMOTE, List.of(required("topic", TEXT), START, POLL)),
+                    source(
+                            "kinesis",
+                            REMOTE,
+                            List.of(required("stream", TEXT), START, POLL, ON_LOSS)),
+                    source("kafka", REMOTE, List.of(required("topic", TEXT), START, POLL, ON_LOSS)),
                     source("sqs", REMOTE, List.of(required("queue", TEXT), POLL)),
                     source("http", REMOTE, List.of(HTTP_PATH, POLL)),
                     source(
@@ -113,6 +117,7 @@ public final class BuiltInTypes {
                             "s3",
                             required("bucket", TEXT),
                             PATH,
+                            optional("format", word("lines", "ndjson")),
                             optional("flush", duration("1ms", "1h"))),
                     sink("sqs", required("queue", TEXT)),
                     sink("kafka", required("topic", TEXT)),
