@@ -1,0 +1,86 @@
+package io.hadron.aws;
+
+import io.hadron.client.Message;
+import io.hadron.plugin.Batching;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Emitter;
+import io.hadron.plugin.Sink;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import software.amazon.awssdk.core.sync.RequestBody;
+
+/**
+ * Writes one object for each partition in a batch. A repeated batch may have other bounds, so the
+ * name includes a hash: no object replaces one with other content.
+ */
+final class S3Sink implements Sink {
+    private final ObjectFormat format;
+    private final Batching batching;
+    private final Bucket bucket;
+
+    S3Sink(Context context) {
+        format = ObjectFormat.of(context.config().text("format", "lines"));
+        batching =
+                new Batching(
+                        10_000,
+                        8 << 20,
+                        context.config().duration("flush", Duration.ofSeconds(10)));
+        bucket = Bucket.open(context);
+    }
+
+    @Override
+    public Batching batching() {
+        return batching;
+    }
+
+    @Override
+    public void write(List<Message> batch, Emitter out) throws IOException, InterruptedException {
+        // A record that the format refuses must fail the batch before any upload.
+        Map<String, byte[]> objects = new TreeMap<>();
+        for (List<Message> part :
+                batch.stream().collect(Collectors.groupingBy(Message::partition)).values()) {
+            byte[] content = format.encode(part);
+            objects.put(name(part.getFirst(), content), content);
+        }
+        for (Map.Entry<String, byte[]> object : objects.entrySet()) {
+            byte[] content = object.getValue();
+            RequestBody body =
+                    RequestBody.fromContentProvider(
+                            () -> new ByteArrayInputStream(content),
+                            content.length,
+                            format.mediaType);
+            var _ =
+                    bucket.calls()
+                            .call(() ->
+                                    bucket.client()
+                                            .putObject(
+                                                    put ->
+                                                            put.bucket(bucket.name())
+                                                                    .key(object.getKey()),
+                                                    body));
+        }
+    }
+
+    private String name(Message first, byte[] content) {
+        return String.format(
+                Locale.ROOT,
+                "%s%s/%d/%020d-%s.%s",
+                bucket.prefix(),
+                first.stream(),
+                first.partition(),
+                first.offset(),
+                Bytes.hash(content),
+                format.extension);
+    }
+
+    @Override
+    public void close() {
+        bucket.client().close();
+    }
+}
