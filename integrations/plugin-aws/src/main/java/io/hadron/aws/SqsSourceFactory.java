@@ -1,0 +1,18 @@
+package io.hadron.aws;
+
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Source;
+import io.hadron.plugin.SourceFactory;
+
+/** The source {@code sqs}. */
+public final class SqsSourceFactory implements SourceFactory {
+    @Override
+    public String name() {
+        return "sqs";
+    }
+
+    @Override
+    public Source open(Context context) {
+        return new SqsSource(context);
+    }
+}
