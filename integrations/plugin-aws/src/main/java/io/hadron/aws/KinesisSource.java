@@ -1,0 +1,239 @@
+package io.hadron.aws;
+
+import io.hadron.client.Event;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Emitter;
+import io.hadron.plugin.Fatal;
+import io.hadron.plugin.Next;
+import io.hadron.plugin.Source;
+import io.hadron.plugin.Split;
+import io.hadron.plugin.Splits;
+import io.hadron.plugin.Start;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.kinesis.model.GetRecordsResponse;
+import software.amazon.awssdk.services.kinesis.model.Shard;
+import software.amazon.awssdk.services.kinesis.model.StreamDescriptionSummary;
+import software.amazon.awssdk.services.kinesis.model.StreamStatus;
+
+/**
+ * Reads each shard as a task, after its parents. A split's id is {@code SHARD@CREATED}, since a
+ * stream that is made anew repeats the names of its shards. Its data is the time from which no
+ * record may be lost.
+ */
+final class KinesisSource implements Source {
+    private static final Logger LOG = LoggerFactory.getLogger(KinesisSource.class);
+
+    /** A shard allows five reads a second. */
+    private static final Duration BUSY = Duration.ofMillis(200);
+
+    private static final Duration IDLE = Duration.ofSeconds(1);
+
+    /** An AWS account may describe its streams only twenty times a second. */
+    private static final Duration DESCRIPTION_AGE = Duration.ofSeconds(10);
+
+    /** The time in which a reader that starts at the oldest record must get ahead of the expiry. */
+    private static final Duration HEAD_START = Duration.ofMinutes(5);
+
+    private record Description(
+            StreamStatus status, Instant created, Duration retention, Instant asked) {
+        String splitId(String shard) {
+            return shard + "@" + created.getEpochSecond();
+        }
+    }
+
+    private final Context context;
+    private final InstantSource clock;
+    private final Start start;
+    private final KinesisStream stream;
+    private volatile @Nullable Description described;
+
+    KinesisSource(Context context, InstantSource clock) {
+        this.context = context;
+        this.clock = clock;
+        start = context.start();
+        stream = new KinesisStream(context);
+    }
+
+    @Override
+    public void list(Splits found) throws IOException, InterruptedException {
+        Description now = describe();
+        if (now.status() == StreamStatus.CREATING) {
+            throw new IOException(
+                    "The Kinesis stream is being created. The connector waits for it.");
+        }
+        List<Shard> shards = stream.shards();
+        Set<String> listed = shards.stream().map(Shard::shardId).collect(Collectors.toSet());
+        for (Shard shard : shards) {
+            List<String> parents =
+                    Stream.of(shard.parentShardId(), shard.adjacentParentShardId())
+                            .filter(Objects::nonNull)
+                            .toList();
+            boolean beginsAtStart =
+                    start.kind() != Start.Kind.FIRST && Collections.disjoint(listed, parents);
+            Instant owed = beginsAtStart ? start.time() : now.asked();
+            found.add(
+                    new Split(
+                            now.splitId(shard.shardId()),
+                            owed.toString(),
+                            Split.ENDLESS,
+                            parents.stream().map(now::splitId).toList()));
+        }
+    }
+
+    @Override
+    public Next read(Split split, byte[] checkpoint, Emitter out)
+            throws IOException, InterruptedException {
+        String shard = split.id().substring(0, split.id().indexOf('@'));
+        Description now = described;
+        if (now == null
+                || !now.splitId(shard).equals(split.id())
+                || Duration.between(now.asked(), clock.instant()).abs().compareTo(DESCRIPTION_AGE)
+                        > 0) {
+            now = describe();
+        }
+        if (!now.splitId(shard).equals(split.id())) {
+            lose(
+                    "The Kinesis stream was made anew; any unread records of "
+                            + split.id()
+                            + " are lost.");
+            return Next.done();
+        }
+        ShardPosition at = position(split, checkpoint, now);
+        Optional<GetRecordsResponse> page = stream.resume(at);
+        if (page.isPresent()) {
+            return emit(page.get(), at, out);
+        }
+        if (!at.iterator().isEmpty()) {
+            // The iterator has expired, or its stream is gone.
+            described = null;
+            return Next.again(at.asking(at.limit(), "").checkpoint());
+        }
+        Optional<String> iterator = stream.iterator(shard, at, start);
+        if (iterator.isEmpty()) {
+            var _ = describe(); // fails if the whole stream is missing
+            lose("The shard " + split.id() + " is gone, and was not read to its end.");
+            return Next.done();
+        }
+        return emit(stream.read(iterator.get(), at.limit()), at, out);
+    }
+
+    /** Kinesis passes over expired records without an error, so only the time shows a loss. */
+    private ShardPosition position(Split split, byte[] checkpoint, Description now) {
+        Instant expiry = clock.instant().minus(now.retention());
+        Instant safe = expiry.plus(HEAD_START);
+        ShardPosition at =
+                checkpoint.length > 0
+                        ? ShardPosition.of(checkpoint)
+                        : ShardPosition.first(
+                                        Collections.min(List.of(Instant.parse(split.data()), safe)))
+                                .notBefore(now.created())
+                                .notBefore(start.time());
+        if (!at.time().isBefore(expiry)) {
+            return at;
+        }
+        lose(
+                "Any records of "
+                        + split.id()
+                        + " from "
+                        + at.time()
+                        + " to "
+                        + expiry
+                        + " have expired unread.");
+        return at.notBefore(safe);
+    }
+
+    private Next emit(GetRecordsResponse page, ShardPosition from, Emitter out) {
+        ShardPosition at = from;
+        int finished = 0;
+        boolean emitted = false;
+        for (var record : page.records()) {
+            String sequence = record.sequenceNumber();
+            Instant arrival = record.approximateArrivalTimestamp();
+            List<Event> parts =
+                    arrival.isBefore(start.time())
+                            ? List.of()
+                            : Aggregates.unpack(
+                                    record.partitionKey(), record.data().asByteArrayUnsafe());
+            at = at.notBefore(arrival);
+            for (int i = sequence.equals(from.sequence()) ? from.parts() : 0;
+                    i != ShardPosition.WHOLE && i < parts.size();
+                    i++) {
+                if (!offer(parts.get(i).timestamp(arrival.toEpochMilli()), out, emitted)) {
+                    // The rest of the page is fetched again, so the next page is smaller.
+                    return Next.again(at.at(sequence, i).asking(finished, "").checkpoint(), BUSY);
+                }
+                emitted = true;
+            }
+            at = at.at(sequence, ShardPosition.WHOLE);
+            finished++;
+        }
+        if (page.nextShardIterator() == null) {
+            return Next.done();
+        }
+        long behindMs = Objects.requireNonNullElse(page.millisBehindLatest(), 0L);
+        if (finished == 0) {
+            at = at.notBefore(clock.instant().minusMillis(behindMs));
+        }
+        return Next.again(
+                at.asking(2 * at.limit(), page.nextShardIterator()).checkpoint(),
+                finished == 0 && behindMs == 0 ? IDLE : BUSY);
+    }
+
+    /**
+     * A refused record fails only a read that begins with it, so the records before it are stored.
+     */
+    private static boolean offer(Event record, Emitter out, boolean afterOthers) {
+        if (out.full()) {
+            return false;
+        }
+        try {
+            out.emit(record);
+            return true;
+        } catch (Fatal e) {
+            if (afterOthers) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private Description describe() throws IOException, InterruptedException {
+        StreamDescriptionSummary summary = stream.describe();
+        Description now =
+                new Description(
+                        summary.streamStatus(),
+                        summary.streamCreationTimestamp(),
+                        Duration.ofHours(summary.retentionPeriodHours()),
+                        clock.instant());
+        described = now;
+        return now;
+    }
+
+    private void lose(String loss) {
+        if (!context.config().text("onLoss", "park").equals("continue")) {
+            throw new Fatal(
+                    loss + " To go on, set config.onLoss to continue, and retry the connector.");
+        }
+        LOG.warn("{}: {}", context.name(), loss);
+        context.count("losses", 1);
+        context.report(loss);
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+    }
+}
