@@ -1,4 +1,6 @@
-/** The plugin that reads and writes topics of a Kafka cluster. */
+/**
+ * The plugin for Kafka. Only the Account decides which brokers are called, and with which settings.
+ */
 @NullMarked
 package io.hadron.kafkaplugin;
 
