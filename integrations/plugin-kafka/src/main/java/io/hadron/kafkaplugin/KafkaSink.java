@@ -1,0 +1,88 @@
+package io.hadron.kafkaplugin;
+
+import io.hadron.client.Message;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Emitter;
+import io.hadron.plugin.Sink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Writes records with their keys, headers and timestamps, and waits for all replicas in sync. */
+final class KafkaSink implements Sink {
+    private final Context context;
+    private final String topic;
+    private final ClientPool<KafkaProducer<byte[], byte[]>> producers;
+
+    KafkaSink(Context context) {
+        this.context = context;
+        KafkaAccount account = new KafkaAccount(context);
+        topic = account.topic();
+        producers =
+                new ClientPool<>(
+                        account,
+                        0,
+                        settings -> producer(settings, account.patience()),
+                        producer -> producer.close(Duration.ZERO));
+    }
+
+    private static KafkaProducer<byte[], byte[]> producer(
+            Map<String, Object> settings, Duration patience) {
+        long largest = Long.parseLong(settings.getOrDefault("max.request.size", "0").toString());
+        settings.put("buffer.memory", largest + (8 << 20));
+        settings.put("acks", "all");
+        settings.put("enable.idempotence", true);
+        settings.put("max.block.ms", patience.toMillis());
+        settings.put("delivery.timeout.ms", Math.toIntExact(patience.toMillis()));
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    @Override
+    public void write(List<Message> batch, Emitter out) throws Exception {
+        context.permit();
+        try {
+            var _ = producers.use(topic, producer -> send(producer, batch));
+        } catch (KafkaException | ExecutionException e) {
+            throw KafkaFailures.ofWrite(topic, e);
+        }
+    }
+
+    private int send(KafkaProducer<byte[], byte[]> producer, List<Message> batch)
+            throws ExecutionException, InterruptedException {
+        List<Future<RecordMetadata>> receipts = new ArrayList<>();
+        for (Message message : batch) {
+            ProducerRecord<byte[], byte[]> record =
+                    new ProducerRecord<>(
+                            topic,
+                            null,
+                            message.timestamp() < 0 ? null : message.timestamp(),
+                            message.key(),
+                            message.value());
+            message.headers().forEach(header -> record.headers().add(header.key(), header.value()));
+            Future<RecordMetadata> receipt = producer.send(record);
+            if (receipt.isDone()) {
+                // Without a broker, each further record would wait as long as this one.
+                receipt.get();
+            }
+            receipts.add(receipt);
+        }
+        producer.flush();
+        for (Future<RecordMetadata> receipt : receipts) {
+            receipt.get();
+        }
+        return receipts.size();
+    }
+
+    @Override
+    public void close() {
+        producers.close();
+    }
+}

@@ -1,0 +1,197 @@
+package io.hadron.kafkaplugin;
+
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Emitter;
+import io.hadron.plugin.Fatal;
+import io.hadron.plugin.Next;
+import io.hadron.plugin.Source;
+import io.hadron.plugin.Split;
+import io.hadron.plugin.Splits;
+import io.hadron.plugin.Start;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads each partition as a task. A split's id is {@code TOPIC-PARTITION@TOPIC_ID}, since a topic
+ * that is made anew repeats its offsets.
+ */
+final class KafkaSource implements Source {
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaSource.class);
+    private static final Duration IDLE = Duration.ofMillis(500);
+    private static final int SPARE_READERS = 16;
+
+    private final Context context;
+    private final String topic;
+    private final ClientPool<Admin> admins;
+    private final ClientPool<PartitionReader> readers;
+
+    KafkaSource(Context context) {
+        this.context = context;
+        KafkaAccount account = new KafkaAccount(context);
+        topic = account.topic();
+        admins = new ClientPool<>(account, 0, Admin::create, admin -> admin.close(Duration.ZERO));
+        readers =
+                new ClientPool<>(
+                        account,
+                        SPARE_READERS,
+                        settings -> new PartitionReader(context, account.patience(), settings),
+                        PartitionReader::close);
+    }
+
+    @Override
+    public void list(Splits found) throws Exception {
+        try {
+            TopicDescription now = describe();
+            for (int i = 0; i < now.partitions().size(); i++) {
+                found.add(
+                        new Split(
+                                topic + "-" + i + "@" + now.topicId(),
+                                Integer.toString(i),
+                                Split.ENDLESS,
+                                List.of()));
+            }
+        } catch (KafkaException | ExecutionException e) {
+            throw KafkaFailures.ofRead(topic, e);
+        }
+    }
+
+    @Override
+    public Next read(Split split, byte[] checkpoint, Emitter out) throws Exception {
+        try {
+            if (isReplaced(split)) {
+                lose(
+                        "The Kafka topic was made anew; any unread records of "
+                                + split.id()
+                                + " are lost.");
+                return Next.done();
+            }
+            return readers.use(
+                    split.id(),
+                    reader -> {
+                        reader.assign(topic, split);
+                        return checkpoint.length == 0
+                                ? begin(split, reader)
+                                : advance(split, reader, LogPosition.of(checkpoint), out);
+                    });
+        } catch (KafkaException | ExecutionException e) {
+            throw KafkaFailures.ofRead(topic, e);
+        }
+    }
+
+    /** The start is a turn of its own, so that a failing first read cannot move it. */
+    private Next begin(Split split, PartitionReader reader) throws InterruptedException {
+        Start start = context.start();
+        if (start.kind() == Start.Kind.TIME && start.time().isAfter(Instant.now())) {
+            context.report("The connector starts at " + start.time() + ".");
+            return Next.again(new byte[0], IDLE);
+        }
+        long offset = reader.find(start);
+        if (offset > 0) {
+            context.report("Reading " + split.id() + " began at offset " + offset + ".");
+        }
+        return Next.again(LogPosition.at(offset).checkpoint());
+    }
+
+    private Next advance(Split split, PartitionReader reader, LogPosition from, Emitter out)
+            throws ExecutionException, InterruptedException {
+        LogPosition reached;
+        try {
+            reached = reader.read(from, out);
+        } catch (OffsetOutOfRangeException e) {
+            reached = afterLoss(split, reader, from.offset(), e);
+        }
+        if (reached.equals(from)) {
+            return Next.again(from.checkpoint(), IDLE);
+        }
+        // A consumer follows the name of its topic.
+        if (isReplaced(split)) {
+            throw new KafkaException("the topic was made anew during a read");
+        }
+        return Next.again(reached.checkpoint());
+    }
+
+    private LogPosition afterLoss(
+            Split split, PartitionReader reader, long offset, OffsetOutOfRangeException cause)
+            throws InterruptedException {
+        long first = reader.first();
+        if (offset < first) {
+            lose(
+                    "Kafka has deleted the offsets "
+                            + offset
+                            + " to "
+                            + (first - 1)
+                            + " of "
+                            + split.id()
+                            + " before they were read.");
+            return LogPosition.at(first);
+        }
+        // If the place of the cut is unknown, any record may be new.
+        long next =
+                cause instanceof LogTruncationException cut
+                        ? cut.divergentOffsets().values().stream()
+                                .mapToLong(OffsetAndMetadata::offset)
+                                .min()
+                                .orElse(first)
+                        : first;
+        lose(
+                "Kafka has cut "
+                        + split.id()
+                        + " below the checkpoint "
+                        + offset
+                        + "; reading can resume at offset "
+                        + next
+                        + ".");
+        return LogPosition.at(next);
+    }
+
+    private boolean isReplaced(Split split) throws ExecutionException, InterruptedException {
+        return !split.id().endsWith("@" + describe().topicId());
+    }
+
+    private TopicDescription describe() throws ExecutionException, InterruptedException {
+        context.permit();
+        TopicDescription now =
+                admins.use(
+                        topic,
+                        admin ->
+                                Objects.requireNonNull(
+                                        admin.describeTopics(List.of(topic))
+                                                .allTopicNames()
+                                                .get()
+                                                .get(topic)));
+        if (now.topicId() == null || now.topicId().equals(Uuid.ZERO_UUID)) {
+            throw new UnsupportedVersionException("the brokers give the topic no id");
+        }
+        return now;
+    }
+
+    private void lose(String loss) {
+        if (!context.config().text("onLoss", "park").equals("continue")) {
+            throw new Fatal(
+                    loss + " To go on, set config.onLoss to continue, and retry the connector.");
+        }
+        LOG.warn("{}: {}", context.name(), loss);
+        context.count("losses", 1);
+        context.report(loss);
+    }
+
+    @Override
+    public void close() {
+        try (admins) {
+            readers.close();
+        }
+    }
+}

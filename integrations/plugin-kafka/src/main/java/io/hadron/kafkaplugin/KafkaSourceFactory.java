@@ -1,0 +1,18 @@
+package io.hadron.kafkaplugin;
+
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Source;
+import io.hadron.plugin.SourceFactory;
+
+/** The source {@code kafka}. */
+public final class KafkaSourceFactory implements SourceFactory {
+    @Override
+    public String name() {
+        return "kafka";
+    }
+
+    @Override
+    public Source open(Context context) {
+        return new KafkaSource(context);
+    }
+}
