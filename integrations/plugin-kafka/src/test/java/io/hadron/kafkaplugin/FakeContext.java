@@ -1,0 +1,176 @@
+package io.hadron.kafkaplugin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hadron.client.Event;
+import io.hadron.client.Message;
+import io.hadron.client.StageTask;
+import io.hadron.plugin.Context;
+import io.hadron.plugin.Emitter;
+import io.hadron.plugin.Fatal;
+import io.hadron.plugin.FileStore;
+import io.hadron.plugin.Next;
+import io.hadron.plugin.Settings;
+import io.hadron.plugin.Source;
+import io.hadron.plugin.Split;
+import io.hadron.plugin.Start;
+import io.hadron.worker.context.TextSettings;
+import io.hadron.worker.file.FileSource;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A document with its Account, and the output of its turns. */
+final class FakeContext implements Context, Emitter {
+    final Map<String, String> config = new HashMap<>();
+    final Map<String, String> account = new HashMap<>();
+    final Map<String, String> secrets = new HashMap<>();
+    final Map<String, Long> counters = new HashMap<>();
+    final Map<String, byte[]> checkpoints = new HashMap<>();
+    final List<Event> stored = new ArrayList<>();
+    private final List<Event> turn = new ArrayList<>();
+    Start start = Start.FIRST;
+    Duration timeout = Duration.ofMinutes(3);
+    String note = "";
+    int permits;
+    int turnRecords = 10_000;
+    int maxRecordSize = 1 << 20;
+
+    FakeContext(String endpoint, String setting, String value) {
+        account.put("endpoint", endpoint);
+        config.put(setting, value);
+    }
+
+    static List<Split> splits(Source source) throws Exception {
+        List<Split> found = new ArrayList<>();
+        source.list(found::add);
+        return found;
+    }
+
+    static List<Message> messages(Event... events) {
+        return Stream.of(events).map(event -> StageTask.of(event).root()).toList();
+    }
+
+    /** Reads once, and commits records and checkpoint. */
+    Next turn(Source source, Split split) throws Exception {
+        turn.clear();
+        Next next = source.read(split, checkpoints.getOrDefault(split.id(), new byte[0]), this);
+        stored.addAll(turn);
+        checkpoints.put(split.id(), next.checkpoint());
+        return next;
+    }
+
+    /** Reads each split until it ends or asks for a delay. */
+    List<String> drain(Source source) throws Exception {
+        for (Split split : splits(source)) {
+            Next next;
+            do {
+                next = turn(source, split);
+            } while (!next.isDone() && (next.delay().isZero() || !turn.isEmpty()));
+        }
+        return values();
+    }
+
+    List<String> values() {
+        return stored.stream()
+                .map(event -> event.value() == null ? null : new String(event.value(), UTF_8))
+                .toList();
+    }
+
+    @Override
+    public void emit(Event record) {
+        if (record.value() != null && record.value().length > maxRecordSize) {
+            throw new Fatal("Too large.");
+        }
+        turn.add(record);
+    }
+
+    @Override
+    public boolean full() {
+        return turn.size() >= turnRecords;
+    }
+
+    @Override
+    public int maxRecordSize() {
+        return maxRecordSize;
+    }
+
+    @Override
+    public String name() {
+        return "test";
+    }
+
+    @Override
+    public boolean isJob() {
+        return false;
+    }
+
+    @Override
+    public Settings config() {
+        return new TextSettings("spec.config", config);
+    }
+
+    @Override
+    public Settings account() {
+        return new TextSettings("the Account", account);
+    }
+
+    @Override
+    public List<String> secretNames() {
+        return List.copyOf(secrets.keySet());
+    }
+
+    @Override
+    public String secret(String name) {
+        return new TextSettings("spec.secrets", secrets).text(name);
+    }
+
+    @Override
+    public int parallel() {
+        return 2;
+    }
+
+    @Override
+    public Duration timeout() {
+        return timeout;
+    }
+
+    @Override
+    public Start start() {
+        return start;
+    }
+
+    @Override
+    public void permit() {
+        permits++;
+    }
+
+    @Override
+    public void report(String text) {
+        note = text;
+    }
+
+    @Override
+    public void count(String counter, long amount) {
+        counters.merge(counter, amount, Long::sum);
+    }
+
+    @Override
+    public void finishJob(byte[] result) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Path filesFolder() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Source files(FileStore store) {
+        return new FileSource(this, store);
+    }
+}

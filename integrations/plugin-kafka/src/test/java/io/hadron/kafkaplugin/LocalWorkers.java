@@ -1,0 +1,87 @@
+package io.hadron.kafkaplugin;
+
+import io.hadron.client.HadronClient;
+import io.hadron.client.Message;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.work.Documents;
+import io.hadron.operations.work.Task;
+import io.hadron.testkit.LocalHadron;
+import io.hadron.worker.Worker;
+import io.hadron.worker.WorkerOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/** A broker with workers, which find the plugin on the class path. */
+final class LocalWorkers implements AutoCloseable {
+    final LocalHadron hadron = LocalHadron.start().patience(Duration.ofMillis(1));
+    private final Deque<Runnable> kills = new ArrayDeque<>();
+
+    /** The example of the guide that contains this text. */
+    static String example(String text) throws IOException {
+        return Stream.of(
+                        Files.readString(Path.of("../../docs/guide/aws-kafka.md"))
+                                .split("```(yaml)?"))
+                .filter(block -> block.startsWith("\nkind:") && block.contains(text))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    void start(String name, Path secrets) {
+        HadronClient client = HadronClient.builder(hadron.url()).eventLoops(1).connect();
+        Worker worker =
+                Worker.start(
+                        client,
+                        new WorkerOptions("default", name).secrets(secrets).memoryUse(() -> 0));
+        kills.add(() -> {
+            client.close();
+            worker.close(Duration.ZERO);
+        });
+    }
+
+    /** Takes the oldest worker's client away, so that it neither commits nor says goodbye. */
+    void kill() {
+        kills.remove().run();
+    }
+
+    /** Waits while the broker's time passes. */
+    void await(Callable<Boolean> condition) {
+        Awaitility.await()
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .atMost(Duration.ofSeconds(Long.getLong("hadron.test.patience", 120)))
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> {
+                    hadron.advance(Duration.ofMillis(100));
+                    return condition.call();
+                });
+    }
+
+    List<Message> records(String stream, int least) {
+        await(() -> hadron.outputs(stream).size() >= least);
+        return hadron.outputs(stream);
+    }
+
+    Document document(String name) {
+        return new Documents(hadron.admin(), "default")
+                .all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    Task parked(String connector) {
+        return Task.decode(records(document(connector).owned(Owned.PARKED), 1).getFirst());
+    }
+
+    @Override
+    public void close() {
+        kills.forEach(Runnable::run);
+        hadron.close();
+    }
+}
