@@ -36,6 +36,11 @@ public abstract class PausableService implements Service {
         return true;
     }
 
+    /** True makes the service look for a pause at each tick. Another thread calls this. */
+    protected boolean hasFetchedWork() {
+        return false;
+    }
+
     @Override
     public final void run() throws Exception {
         // A silent cluster must delay no stop.
@@ -89,9 +94,12 @@ public abstract class PausableService implements Service {
 
     private void followPause() {
         try {
+            long ticks = 0;
             do {
-                ask();
-            } while (!stopped.await(scope.timing().poll().toNanos(), TimeUnit.NANOSECONDS));
+                if (ticks++ % TICKS_IN_POLL == 0 || hasFetchedWork()) {
+                    ask();
+                }
+            } while (tick());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -150,6 +150,15 @@ final class Backlog {
         freshInLane.merge(message.lane(), sign, Integer::sum);
     }
 
+    boolean hasFresh() {
+        lock.lock();
+        try {
+            return !fresh.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** True if a further retry makes half of the lane's credit wait for retries. */
     boolean isCrowded(int lane) {
         lock.lock();

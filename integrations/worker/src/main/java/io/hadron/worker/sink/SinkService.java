@@ -23,6 +23,7 @@ public final class SinkService extends PausableService {
     private final Batching batching;
     private final RetryRule rule;
     private boolean slow;
+    private volatile boolean fetched;
 
     /** The scope closes the sink. */
     public SinkService(Scope scope, Sink sink) {
@@ -35,6 +36,11 @@ public final class SinkService extends PausableService {
     @Override
     protected boolean isAble() {
         return isConfirmed() && !scope.lowMemory();
+    }
+
+    @Override
+    protected boolean hasFetchedWork() {
+        return fetched;
     }
 
     @Override
@@ -60,11 +66,13 @@ public final class SinkService extends PausableService {
                     document.owned(Owned.TASKS), Owned.TASKS, window.credit(Held.RETRIED));
             writers.forEach(writer -> writer.thread().start());
             while (goesOn() && session.mayWrite() && review.isAlive()) {
+                fetched = backlog.hasFresh();
                 watch(writers);
             }
             finish(session, writers);
             session.throwFailure();
         } finally {
+            fetched = false;
             session.abandon();
             review.interrupt();
             writers.forEach(Writer::abort);

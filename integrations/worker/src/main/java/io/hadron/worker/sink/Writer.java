@@ -120,7 +120,7 @@ final class Writer {
             abort();
             return true;
         }
-        return phase != Phase.LATE || spent.compareTo(scope.timing().drain()) < 0;
+        return phase != Phase.LATE || spent.compareTo(scope.timing().lease()) < 0;
     }
 
     /** True while a write lasts longer than this. */
