@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RetryRuleTest {
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
-    private static final IOException DOWN = new IOException("down");
+    private final IOException down = new IOException("down");
     private final RetryRule rule = new RetryRule(Timing.DEFAULT, 0);
 
     /** A batch that first failed at time 1. */
@@ -36,12 +36,12 @@ class RetryRuleTest {
 
     @Test
     void anOutageKeepsRecordsInPlaceForAnHour() {
-        assertThat(rule.failed(batch(1, 60, 99), DOWN, true, HOUR))
+        assertThat(rule.failed(batch(1, 60, 99), down, true, HOUR))
                 .isEqualTo(
                         new RetryRule.Verdict(RetryRule.Fate.RETRY, Duration.ofMinutes(1), false));
-        assertThat(rule.failed(batch(1, 60, 1), DOWN, true, HOUR + 1).fate())
+        assertThat(rule.failed(batch(1, 60, 1), down, true, HOUR + 1).fate())
                 .isEqualTo(RetryRule.Fate.PARK);
-        assertThat(rule.failed(batch(2, 60, 1), DOWN, true, HOUR + 1).fate())
+        assertThat(rule.failed(batch(2, 60, 1), down, true, HOUR + 1).fate())
                 .isEqualTo(RetryRule.Fate.SPLIT);
     }
 
@@ -56,7 +56,7 @@ class RetryRuleTest {
     void aBatchThatFailsWhileOthersPassMakesRoom(
             int size, int failures, int attempt, boolean crowded, RetryRule.Fate fate) {
         rule.succeeded(2);
-        assertThat(rule.failed(batch(size, failures, attempt), DOWN, crowded, 3).fate())
+        assertThat(rule.failed(batch(size, failures, attempt), down, crowded, 3).fate())
                 .isEqualTo(fate);
     }
 
