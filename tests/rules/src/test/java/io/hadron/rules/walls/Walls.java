@@ -144,6 +144,8 @@ final class Walls {
                                             "fixtures",
                                             "history",
                                             "launch",
+                                            "operations",
+                                            "plugin",
                                             "proto",
                                             "server",
                                             "simulation",
@@ -167,6 +169,7 @@ final class Walls {
                                             "io.hadron.server.admin..",
                                             "io.hadron.server.tls..",
                                             "io.hadron.server.nodekey",
+                                            "io.hadron.worker.http",
                                             "io.hadron.client.internal..")),
                             Map.entry("com.nimbusds..", List.of("io.hadron.server.oidc")),
                             Map.entry(
