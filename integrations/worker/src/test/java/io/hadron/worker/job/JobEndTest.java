@@ -179,7 +179,7 @@ class JobEndTest {
         assertThat(error(jobs.submit("two", "'attempts': 2")))
                 .contains("0.txt", "2 times", "not now");
         assertThat(error(jobs.submit("fatal", ""))).contains("never");
-        assertThat(error(jobs.submit("secret", "'settings': {'secret': 'token'}")))
+        assertThat(error(jobs.submit("secret", "'settings': {'needs': 'token'}")))
                 .contains("token");
         assertThat(calls).containsExactly("three", "three", "three", "two", "two", "fatal");
     }

@@ -65,8 +65,8 @@ record Jobs(Tenant tenant) implements Call, AutoCloseable {
 
             @Override
             public JobCode open(Context context) {
-                if (context.config().all().containsKey("secret")) {
-                    context.secret(context.config().text("secret"));
+                if (context.config().all().containsKey("needs")) {
+                    context.secret(context.config().text("needs"));
                 }
                 return new JobCode() {
                     @Override
