@@ -1,8 +1,10 @@
 package io.hadron.worker.job;
 
+import io.hadron.client.HadronException;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Deadline;
+import io.hadron.operations.OperationFailure;
 import io.hadron.operations.job.JobLock;
 import io.hadron.operations.job.JobStreams;
 import io.hadron.operations.job.Staff;
@@ -12,6 +14,7 @@ import io.hadron.operations.work.JobListed;
 import io.hadron.operations.work.Task;
 import io.hadron.plugin.JobCode;
 import io.hadron.plugin.Source;
+import io.hadron.worker.context.Scope;
 import io.hadron.worker.plan.Fields;
 import io.hadron.worker.plan.TaskGroup;
 import io.hadron.worker.turn.Lazy;
@@ -47,6 +50,7 @@ final class JobPlanner {
         }
     }
 
+    private final Scope scope;
     private final JobStreams streams;
     private final Document job;
     private final Documents documents;
@@ -55,9 +59,10 @@ final class JobPlanner {
     private final Lazy<JobCode> code;
     private final Deadline gathering;
 
-    JobPlanner(JobStreams streams, Lazy<Source> source, Lazy<JobCode> code, Duration poll) {
+    JobPlanner(Scope scope, JobStreams streams, Lazy<Source> source, Lazy<JobCode> code) {
+        this.scope = scope;
         this.streams = streams;
-        gathering = Deadline.after(poll.multipliedBy(2));
+        gathering = Deadline.after(scope.timing().poll().multipliedBy(2));
         this.source = source;
         this.code = code;
         job = streams.job();
@@ -67,16 +72,25 @@ final class JobPlanner {
 
     void run(Turn turn) throws Exception {
         Position at = Position.of(turn.task());
-        if (at.total() == UNLISTED
-                && (gathering.isOver() || Staff.hasGathered(streams))
-                && hasLock()) {
-            again(turn, new Position(list(turn), 0));
-        } else if (at.total() != UNLISTED
-                && streams.countResults() >= at.total()
-                && streams.countCommittedResults() >= at.total()) {
-            turn.schedule(Task.of(COLLECT, COLLECT, new byte[0]).at(at.encode()), Duration.ZERO);
-        } else {
+        if (!mayAdvance(at)) {
             again(turn, at);
+        } else if (at.total() == UNLISTED) {
+            again(turn, new Position(list(turn), 0));
+        } else {
+            turn.schedule(Task.of(COLLECT, COLLECT, new byte[0]).at(at.encode()), Duration.ZERO);
+        }
+    }
+
+    /** A check that fails means waiting. It is no fault of the job, and must not end it. */
+    private boolean mayAdvance(Position at) {
+        try {
+            return at.total() == UNLISTED
+                    ? (gathering.isOver() || Staff.hasGathered(streams)) && hasLock()
+                    : streams.countResults() >= at.total()
+                            && streams.countCommittedResults() >= at.total();
+        } catch (HadronException | OperationFailure | IllegalArgumentException e) {
+            scope.activity().mishap(e);
+            return false;
         }
     }
 

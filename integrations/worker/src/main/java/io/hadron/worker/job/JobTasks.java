@@ -51,7 +51,7 @@ public final class JobTasks implements TaskHandler {
         code =
                 new Lazy<>(() ->
                         factory.open(scope.context(job.spec().settings(), TaskCall::finishJob)));
-        planner = new JobPlanner(streams, source, code, scope.timing().poll());
+        planner = new JobPlanner(scope, streams, source, code);
         store = new ResultStore(streams);
         watch = new EndWatch(streams);
     }

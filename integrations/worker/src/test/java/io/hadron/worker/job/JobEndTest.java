@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Event;
+import io.hadron.client.Publisher;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.job.JobState.Phase;
 import io.hadron.operations.work.Document;
+import io.hadron.operations.work.Documents;
 import io.hadron.operations.work.JobEnd;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.JobFactory;
@@ -230,6 +232,19 @@ class JobEndTest {
         Job again = jobs.submit("brief", "");
         EndedJob.keepOrDelete(jobs.admin(), brief, JobEnd.cancelled(0));
         assertThat(result(again)).isEqualTo("a");
+    }
+
+    @Test
+    void anUnreadableReportDoesNotFailAJob() throws Exception {
+        jobs.files("a");
+        tenant.worker("w1", 1, code((input, _, _) -> input));
+        try (Publisher reports = jobs.client().publisher(Documents.reports(tenant.name()))) {
+            reports.publish(Event.record("newer", "{}"));
+        }
+        Job job = jobs.submit("sturdy", "'attempts': 1");
+
+        TestCluster.await("the end", () -> job.streams().marks().end() != null);
+        assertThat(result(job)).isEqualTo("a");
     }
 
     @Test

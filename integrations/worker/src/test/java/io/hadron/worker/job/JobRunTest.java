@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Jobs that get done. */
+@Tag("slow")
 class JobRunTest {
     @AutoClose private static final TestCluster CLUSTER = TestCluster.start();
 
@@ -169,7 +170,6 @@ class JobRunTest {
     }
 
     @Test
-    @Tag("slow")
     void aListingOfSeveralPagesRunsEachTaskOnce() throws Exception {
         List<String> numbers =
                 IntStream.range(0, Integer.getInteger("hadron.job.tasks", 1_001))
@@ -183,7 +183,6 @@ class JobRunTest {
     }
 
     @Test
-    @Tag("slow")
     void aResultMayHave100MiBButNoByteMore() throws Exception {
         jobs.files("a");
         tenant.worker(
