@@ -20,7 +20,7 @@ public enum Owned {
     SEEN,
     /** A stream with the counts of a source. */
     PROGRESS,
-    /** A stream of tasks and records that wait for an operator. */
+    /** A stream of tasks and records that wait for an operator, and the group that retries them. */
     PARKED,
     /** A stream with the results of a job. */
     RESULTS,
@@ -56,7 +56,7 @@ public enum Owned {
     }
 
     public boolean isGroup() {
-        return this == INPUT || this == TASKS || this == RATE;
+        return this == INPUT || this == TASKS || this == RATE || this == PARKED;
     }
 
     /** Returns true if an object with this spec has the part. */

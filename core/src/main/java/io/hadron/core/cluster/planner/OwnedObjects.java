@@ -122,10 +122,11 @@ public final class OwnedObjects {
     private static GroupSpec group(Owned part, WorkInfo owner) {
         WorkSpec spec = owner.spec();
         boolean rate = part == Owned.RATE;
-        boolean keyed = !rate && spec.keyOrdered();
-        int inFlight = rate ? 1 : spec.sink() != null ? SINK_IN_FLIGHT : spec.parallel();
+        boolean parked = part == Owned.PARKED;
+        boolean keyed = !rate && !parked && spec.keyOrdered();
+        int inFlight = rate ? 1 : parked || spec.sink() != null ? SINK_IN_FLIGHT : spec.parallel();
         // A sink holds its window through an outage. The connection's heartbeat is its lease.
-        Duration lease = spec.sink() == null ? LEASE : null;
+        Duration lease = spec.sink() == null && !parked ? LEASE : null;
         return new GroupSpec(
                 part == Owned.INPUT
                         ? new ObjectName(Objects.requireNonNull(spec.input()))
@@ -139,7 +140,9 @@ public final class OwnedObjects {
                         keyed
                                 ? DeliveryPolicy.KEYED_OUTSTANDING
                                 : DeliveryPolicy.DEFAULT.maxOutstanding()),
-                !rate && Owned.PARKED.belongsTo(spec) ? owner.owned(Owned.PARKED).name() : null,
+                !rate && !parked && Owned.PARKED.belongsTo(spec)
+                        ? owner.owned(Owned.PARKED).name()
+                        : null,
                 new StartPosition.First(),
                 keyed ? OpenTransactions.WAIT : OpenTransactions.SKIP);
     }

@@ -53,7 +53,7 @@ final class OwnedNeeds {
         return switch (right) {
             case VIEW -> viewer;
             case CONSUME -> isStatus(part, spec) ? viewer : author.or(worker);
-            case GROUPS -> worker;
+            case GROUPS -> part == Owned.PARKED ? author.or(worker) : worker; // retry
             case PUBLISH -> {
                 if (owner.kind() == Kind.JOB && part == Owned.SEEN) {
                     yield Needs.change(owner).or(worker); // cancel
