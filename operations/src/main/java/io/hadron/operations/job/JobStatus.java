@@ -58,6 +58,11 @@ public final class JobStatus {
         return state;
     }
 
+    /** Returns true if a live worker can run the unfinished job. */
+    public boolean isStaffed() {
+        return staff.able();
+    }
+
     public boolean hasEnded() {
         return end != null;
     }

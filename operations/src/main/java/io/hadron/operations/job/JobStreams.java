@@ -15,6 +15,7 @@ import io.hadron.operations.work.JobEnd;
 import io.hadron.operations.work.JobListed;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.work.StoredResult;
+import io.hadron.operations.worker.Reports;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.time.Duration;
@@ -74,7 +75,7 @@ public record JobStreams(HadronClient client, Document job, Duration timeout) {
 
     /** The last report of each live worker in the job's namespace. */
     public List<Report> liveWorkers() {
-        return LiveWorkers.of(this);
+        return Reports.read(client, job.namespace(), Reports.SILENCE, timeout).live();
     }
 
     /** Reads a result with the memory of a few chunks. */

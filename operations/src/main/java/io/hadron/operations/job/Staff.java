@@ -4,10 +4,9 @@ import io.hadron.client.admin.GroupInfo;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.work.TaskResult;
+import io.hadron.operations.worker.Selector;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -32,7 +31,8 @@ public record Staff(
     static final Staff NONE = new Staff(Collections.emptySortedSet(), 0, false, null, null, null);
 
     static Staff of(Document job, List<Report> live) {
-        List<Report> matching = live.stream().filter(worker -> matches(job, worker)).toList();
+        List<Report> matching =
+                live.stream().filter(worker -> Selector.matches(job, worker)).toList();
         List<Report> able =
                 matching.stream()
                         .filter(worker ->
@@ -77,7 +77,7 @@ public record Staff(
                 streams.tasks().members().stream().map(GroupInfo.Member::name).toList();
         return streams.liveWorkers().stream()
                 .filter(worker ->
-                        matches(streams.job(), worker)
+                        Selector.matches(streams.job(), worker)
                                 && worker.state() == Report.State.ALIVE
                                 && worker.running() < worker.slots())
                 .allMatch(worker -> members.contains(worker.name()));
@@ -86,7 +86,7 @@ public record Staff(
     private static @Nullable String obstacle(
             Document job, List<Report> matching, List<Report> able) {
         if (matching.isEmpty()) {
-            return "No matching worker lives. Start one: " + command(job);
+            return "No matching worker lives. Start one: " + Selector.command(job);
         }
         if (able.isEmpty()) {
             Report worker = matching.getFirst();
@@ -105,30 +105,9 @@ public record Staff(
                                         && work(job, worker)
                                                 .allMatch(work -> work.tasks().isEmpty()));
         return full
-                ? "Other work uses all slots. Wait, or start another worker: " + command(job)
+                ? "Other work uses all slots. Wait, or start another worker: "
+                        + Selector.command(job)
                 : null;
-    }
-
-    private static String command(Document job) {
-        StringBuilder command = new StringBuilder("hadron worker run");
-        if (!job.namespace().equals("default")) {
-            command.append(" -n ").append(job.namespace());
-        }
-        job.spec()
-                .workers()
-                .forEach((label, value) ->
-                        command.append(
-                                        label.equals("name")
-                                                ? " --name "
-                                                : " --label " + label + "=")
-                                .append(value));
-        return command + ("directory".equals(job.spec().get("source")) ? " --files DIR" : "");
-    }
-
-    private static boolean matches(Document job, Report worker) {
-        Map<String, String> labels = new HashMap<>(worker.labels());
-        labels.put("name", worker.name());
-        return labels.entrySet().containsAll(job.spec().workers().entrySet());
     }
 
     private static Stream<Report.Work> work(Document job, Report worker) {

@@ -272,6 +272,16 @@ final class SchemaAnswers {
         return response.build();
     }
 
+    /** Workers and the readers of their reports share the cluster's clock. */
+    private static String times(SchemaObject object) {
+        if (object.ref().name().equals(Owned.REPORTS)) {
+            return "{\"nowMs\":" + System.currentTimeMillis() + "}";
+        }
+        return object.ref().kind().isWork()
+                ? "{\"createdMs\":" + object.meta().createdMs() + "}"
+                : "";
+    }
+
     private static ObjectInfo info(SchemaObject object) {
         Managed managed = object.meta().managed();
         return ObjectInfo.newBuilder()
@@ -279,10 +289,7 @@ final class SchemaAnswers {
                 .setId(BuiltInRoles.contains(object.ref()) ? 0 : object.id().value())
                 .setRevision(object.meta().revision())
                 .setYaml(DdlRenderer.yaml(object))
-                .setJson(
-                        object.ref().kind().isWork()
-                                ? "{\"createdMs\":" + object.meta().createdMs() + "}"
-                                : "")
+                .setJson(times(object))
                 .setBranch(managed == null ? "" : managed.branch())
                 .setBranchRevision(managed == null ? 0 : managed.revision())
                 .build();

@@ -6,6 +6,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.operations.work.Report;
+import io.hadron.operations.worker.Reports;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,10 @@ public final class Reporter implements AutoCloseable {
                         client.publisher(
                                 stream, PublisherOptions.defaults().withDeliveryTimeout(DELIVERY));
             }
-            publisher.publish(fitted(report));
+            String namespace = stream.substring(0, stream.indexOf('/'));
+            long nowMs =
+                    Reports.clock(client.admin(), namespace).orElseGet(System::currentTimeMillis);
+            publisher.publish(fitted(report).timestamp(nowMs));
         } catch (HadronException e) {
             // A publisher does not outlive a refused token or a deleted stream.
             close();

@@ -1,0 +1,19 @@
+package io.hadron.operations.worker;
+
+import io.hadron.operations.work.Report;
+
+/**
+ * The last report of a worker.
+ *
+ * @param earlier its oldest report of the last ten seconds, which shows the figures that grow
+ * @param atMs the time of the report, by the cluster's clock
+ */
+public record Heard(Report report, Report earlier, long atMs, long silentMs) {
+    public boolean isAlive() {
+        return silentMs < Reports.SILENCE.toMillis() && report.state() != Report.State.STOPPED;
+    }
+
+    public String name() {
+        return report.name();
+    }
+}
