@@ -1,0 +1,161 @@
+package io.hadron.operations.connector;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.NotingCall;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.Suggestions;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.work.Documents;
+import io.hadron.operations.worker.Heard;
+import io.hadron.operations.worker.Reports;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Shows connectors. No function needs a live worker. */
+public final class ConnectorOperations {
+    private static final int READ_AT_ONCE = 8;
+    private static final int PARKED_IN_LISTS = 3;
+    private static final int PARKED_IN_DETAIL = 20;
+
+    private ConnectorOperations() {}
+
+    /** Fails as NOT_FOUND if there is no such connector. */
+    public static Document find(Call call, ObjectRef ref) {
+        Document connector =
+                new Documents(call.admin(), ref.namespace()).find(Kind.CONNECTOR, ref.name());
+        if (connector == null) {
+            throw Suggestions.missing(call, ref);
+        }
+        return connector;
+    }
+
+    public static ObjectNode describe(Call call, ObjectRef ref) {
+        return status(call, find(call, ref));
+    }
+
+    public static ObjectNode status(Call call, Document connector) {
+        return new ConnectorStatus(
+                        connector,
+                        new Queues(call, connector).read(PARKED_IN_DETAIL),
+                        workers(call, connector.namespace()))
+                .json();
+    }
+
+    private static List<Heard> workers(Call call, String namespace) {
+        return Reports.read(call.client(), namespace, Reports.SILENCE, call.timeout()).workers();
+    }
+
+    /** Lists the connectors of a namespace; empty = of all. */
+    public static Report<List<ObjectNode>> list(Call call, String namespace) {
+        Map<String, List<Heard>> workers = new ConcurrentHashMap<>();
+        NotingCall noting = new NotingCall(call);
+        Function<Document, ObjectNode> read =
+                connector ->
+                        new ConnectorStatus(
+                                        connector,
+                                        new Queues(noting, connector).read(PARKED_IN_LISTS),
+                                        workers.computeIfAbsent(
+                                                connector.namespace(), own -> workers(call, own)))
+                                .json();
+        List<Document> connectors = all(call, namespace);
+        Iterator<Document> unasked = connectors.iterator();
+        Deque<Supplier<ObjectNode>> begun = new ArrayDeque<>();
+        Deadline deadline = Deadline.after(call.timeout());
+        Report<List<ObjectNode>> rows =
+                each(
+                        connectors,
+                        _ -> {
+                            while (begun.size() < READ_AT_ONCE && unasked.hasNext()) {
+                                Document next = unasked.next();
+                                begun.add(deadline.begin(() -> read.apply(next)));
+                            }
+                            return begun.remove().get();
+                        });
+        noting.notes().forEach(call::say);
+        return rows;
+    }
+
+    static List<Document> all(Call call, String namespace) {
+        return new Documents(call.admin(), namespace)
+                .list(Kind.CONNECTOR).stream()
+                        .sorted(
+                                Comparator.comparing(Document::namespace)
+                                        .thenComparing(Document::name))
+                        .toList();
+    }
+
+    /** A failure becomes a note and a shortfall, and does not keep the others from their turn. */
+    static Report<List<ObjectNode>> each(
+            List<Document> connectors, Function<Document, ObjectNode> action) {
+        List<ObjectNode> rows = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        FailureKind shortfall = null;
+        for (Document connector : connectors) {
+            try {
+                rows.add(action.apply(connector));
+            } catch (HadronException e) {
+                notes.add(connector.ref() + ": " + e.getMessage());
+                shortfall = FailureKind.of(e);
+            } catch (OperationFailure e) {
+                notes.add(connector.ref() + ": " + e.text() + "; " + e.advice());
+                shortfall = e.kind();
+            }
+        }
+        return new Report<>(rows, notes, shortfall, null);
+    }
+
+    /** Lists the oldest parked tasks or records. */
+    public static Report<List<ObjectNode>> parked(Call call, ObjectRef ref, int limit) {
+        if (limit < 1) {
+            throw OperationFailure.usage(
+                    "--limit " + limit + " is out of range", "for instance --limit 100");
+        }
+        Document connector = find(call, ref);
+        refuseStage(connector);
+        Queues queues = new Queues(call, connector);
+        GroupInfo group = queues.group(Owned.PARKED);
+        List<ObjectNode> rows = new ArrayList<>();
+        queues.parked(
+                group,
+                limit,
+                message ->
+                        rows.add(
+                                TaskRow.parked(connector, message)
+                                        .json()
+                                        .put(
+                                                "parkedAt",
+                                                Instant.ofEpochMilli(message.timestamp())
+                                                        .toString())));
+        return Report.of(rows)
+                .withNoteIf(
+                        group.lag() > limit,
+                        Figures.count(group.lag()) + " are parked; --limit shows more.");
+    }
+
+    static void refuseStage(Document connector) {
+        if (connector.spec().stage() != null) {
+            throw OperationFailure.usage(
+                    connector.ref() + " handles a stage, so its pipeline holds its work",
+                    ConnectorStatus.parkedInstances(connector));
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.hadron.operations.connector;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.Message;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.Json;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.work.Report;
+import io.hadron.operations.work.Task;
+import io.hadron.proto.batch.RecordHeader;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A task or a parked record in a status. Empty texts stand for none. */
+record TaskRow(String id, Phase phase, String worker, String checkpoint, String error) {
+    /** The worst comes first. */
+    enum Phase {
+        PARKED,
+        RETRYING,
+        RUNNING,
+        WAITING
+    }
+
+    static TaskRow running(String worker, Report.Running task) {
+        return new TaskRow(
+                task.id(),
+                task.error().isEmpty() ? Phase.RUNNING : Phase.RETRYING,
+                worker,
+                task.checkpoint(),
+                task.error());
+    }
+
+    static TaskRow waiting(Message message) {
+        Task task = taskOf(message);
+        return new TaskRow(
+                task.id(),
+                task.error().isEmpty() ? Phase.WAITING : Phase.RETRYING,
+                "",
+                task.checkpointText(),
+                task.error());
+    }
+
+    static TaskRow parked(Document connector, Message message) {
+        String reason = Objects.requireNonNullElse(message.header("hadron-dl-reason"), "");
+        String cause =
+                reason.isEmpty() ? "The group gave it up after too many deliveries." : reason;
+        if (connector.owns(Owned.INPUT)) {
+            return new TaskRow(origin(connector, message), Phase.PARKED, "", "", cause);
+        }
+        Task task = taskOf(message);
+        return new TaskRow(
+                task.id(),
+                Phase.PARKED,
+                "",
+                task.checkpointText(),
+                task.error().isEmpty() ? cause : task.error());
+    }
+
+    /** An unreadable task has no kind, and shows the cause as its error. */
+    static Task taskOf(Message message) {
+        try {
+            return Task.decode(message);
+        } catch (IllegalArgumentException e) {
+            return Task.of("", "offset " + message.offset(), new byte[0])
+                    .failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Each parking appends headers. The last ones that do not name {@code tasks} have the place in
+     * the input.
+     */
+    private static String origin(Document sink, Message letter) {
+        Map<String, String> marks = new HashMap<>();
+        for (RecordHeader header : letter.headers().reversed()) {
+            byte[] value = header.value();
+            String text = value == null ? "" : new String(value, StandardCharsets.UTF_8);
+            marks.put(header.key(), text);
+            if (header.key().equals("hadron-dl-stream") && !text.equals(sink.owned(Owned.TASKS))) {
+                return text
+                        + "/"
+                        + marks.get("hadron-dl-partition")
+                        + "/"
+                        + marks.get("hadron-dl-offset");
+            }
+        }
+        return "offset " + letter.offset();
+    }
+
+    /** Returns the error, with the task's name unless the error has it. */
+    String namedError() {
+        return error.contains(id) || id.equals(Queues.PLANNER) ? error : id + ": " + error;
+    }
+
+    ObjectNode json() {
+        return Json.object()
+                .put("id", id)
+                .put("state", phase.name())
+                .put("worker", orNull(worker))
+                .put("checkpoint", orNull(checkpoint))
+                .put("error", orNull(error));
+    }
+
+    static @Nullable String orNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+}

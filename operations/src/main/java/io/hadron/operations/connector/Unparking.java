@@ -1,0 +1,143 @@
+package io.hadron.operations.connector;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.Consumer;
+import io.hadron.client.Delivery;
+import io.hadron.client.Event;
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.Transaction;
+import io.hadron.client.admin.GroupInfo;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.work.Task;
+import io.hadron.proto.batch.RecordHeader;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Empties the stream {@code parked} as a member of its group. One transaction publishes to {@code
+ * tasks} and acknowledges, so each message moves once, also if callers race or die.
+ */
+final class Unparking {
+    private static final int WINDOW_BYTES = 16 << 20;
+    private static final int MOST_AT_ONCE = 256;
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration QUIET = Duration.ofSeconds(2);
+
+    private final Call call;
+    private final Document connector;
+    private final Queues queues;
+    private final boolean discards;
+    private long retried;
+    private long discarded;
+
+    Unparking(Call call, Document connector, boolean discards) {
+        this.call = call;
+        this.connector = connector;
+        this.discards = discards;
+        queues = new Queues(call, connector);
+    }
+
+    /** Messages that are parked meanwhile stay, or a lasting cause would make this endless. */
+    ObjectNode run() {
+        GroupInfo group = queues.group(Owned.PARKED);
+        if (group.lag() > 0) {
+            long end = group.partitions().getFirst().offsets().committedEnd();
+            String parked = connector.owned(Owned.PARKED);
+            try (Consumer member =
+                    call.client()
+                            .subscription(parked)
+                            .group(connector.ownedName(Owned.PARKED))
+                            .maxInFlight(window())
+                            .open()) {
+                drain(member, end);
+                call.admin().trim(parked, 0, end);
+            } catch (HadronException e) {
+                throw HadronException.of(e.fault().during("unparking, after " + done()), e);
+            }
+        }
+        return Json.object().put("retried", retried).put("discarded", discarded);
+    }
+
+    private int window() {
+        String input = connector.spec().input();
+        String origin =
+                input == null ? connector.owned(Owned.TASKS) : connector.namespace() + "/" + input;
+        int largest = call.admin().metadata(List.of(origin)).getFirst().maxRecordBytes();
+        return largest == 0 ? 1 : Math.clamp(WINDOW_BYTES / largest, 1, MOST_AT_ONCE);
+    }
+
+    private void drain(Consumer member, long end) {
+        Deadline patience = Deadline.after(call.timeout());
+        Deadline quiet = Deadline.after(QUIET);
+        while (true) {
+            List<Delivery> batch =
+                    member.pollBatch(MOST_AT_ONCE, POLL).deliveries().stream()
+                            .filter(delivery -> delivery.offset() < end)
+                            .toList();
+            if (!batch.isEmpty()) {
+                move(batch);
+                patience = Deadline.after(call.timeout());
+            } else if (Queues.firstUnfinished(queues.group(Owned.PARKED)) >= end) {
+                return;
+            } else if (patience.isOver() || Thread.currentThread().isInterrupted()) {
+                throw new OperationFailure(
+                        FailureKind.UNAVAILABLE,
+                        "after "
+                                + done()
+                                + ", another caller or an open transaction holds the rest",
+                        "run the command again; nothing moves twice");
+            }
+            if (quiet.isOver()) {
+                call.say(connector.name() + ": " + done() + " so far.");
+                quiet = Deadline.after(QUIET);
+            }
+        }
+    }
+
+    private String done() {
+        return Figures.count(retried) + " retried and " + Figures.count(discarded) + " discarded";
+    }
+
+    private void move(List<Delivery> batch) {
+        List<Delivery> again =
+                batch.stream().filter(message -> !discards || !isDispensable(message)).toList();
+        try (Transaction transaction = call.client().begin()) {
+            again.forEach(
+                    message -> transaction.publish(connector.owned(Owned.TASKS), fresh(message)));
+            batch.forEach(transaction::ack);
+            transaction.commit();
+        }
+        retried += again.size();
+        discarded += batch.size() - again.size();
+    }
+
+    /** Without its planner or the task of a shard, a connector would stop in silence. */
+    private boolean isDispensable(Message message) {
+        if (connector.owns(Owned.INPUT)) {
+            return true;
+        }
+        String kind = TaskRow.taskOf(message).kind();
+        boolean files = connector.spec().hasSource("directory") || connector.spec().hasSource("s3");
+        return kind.equals("unread") || (files && kind.equals("read"));
+    }
+
+    private Event fresh(Message message) {
+        Event copy = Event.record(message.key(), message.value());
+        if (!connector.owns(Owned.INPUT)) {
+            Task task = TaskRow.taskOf(message);
+            return task.kind().isEmpty() ? copy : task.at(task.checkpoint()).event();
+        }
+        for (RecordHeader header : message.headers()) {
+            copy = copy.header(header.key(), header.value());
+        }
+        return copy;
+    }
+}
