@@ -7,6 +7,7 @@ import io.hadron.cli.access.UserCommand;
 import io.hadron.cli.access.WhoAmICommand;
 import io.hadron.cli.cluster.ClusterCommand;
 import io.hadron.cli.cluster.NodeCommand;
+import io.hadron.cli.connector.ConnectorCommand;
 import io.hadron.cli.data.PeekCommand;
 import io.hadron.cli.data.PubCommand;
 import io.hadron.cli.data.SubCommand;
@@ -63,6 +64,7 @@ final class CommandList {
                     TxCommand.class,
                     OutboxCommand.class,
                     WorkerCommand.class,
+                    ConnectorCommand.class,
                     JobCommand.class,
                     PluginCommand.class,
                     ClusterCommand.class,

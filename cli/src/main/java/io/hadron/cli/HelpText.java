@@ -23,7 +23,7 @@ final class HelpText {
                 "Streams and groups",
                 List.of("stream", "plan", "apply", "get", "describe", "delete", "wait", "lint"));
         GROUPS.put("Consuming", List.of("group", "dlq", "explain", "pipeline"));
-        GROUPS.put("Workers", List.of("worker", "job", "plugin"));
+        GROUPS.put("Workers", List.of("worker", "connector", "job", "plugin"));
         GROUPS.put(
                 "Operations", List.of("cluster", "node", "tx", "doctor", "context", "completion"));
         GROUPS.put("Access", List.of("login", "logout", "whoami", "token", "user", "certs"));

@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 /** {@code hadron worker}. */
 @Command(
         name = "worker",
-        description = "Run a worker for connectors and jobs.",
-        subcommands = {RunWorker.class})
+        description = "Run and list the workers of connectors and jobs.",
+        subcommands = {RunWorker.class, ListWorkers.class})
 public final class WorkerCommand {
     private WorkerCommand() {}
 }

@@ -17,6 +17,7 @@ public final class AdminRoutes {
                         DocumentRoutes.routes(),
                         GroupRoutes.routes(polls),
                         TransactionRoutes.routes(),
+                        ConnectorRoutes.routes(polls),
                         JobRoutes.routes(),
                         PluginRoutes.routes(),
                         PipelineRoutes.routes(polls),

@@ -1,0 +1,185 @@
+package io.hadron.cli.connector;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Confirmation;
+import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Session;
+import io.hadron.client.StartAt;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.connector.ConnectorOrders;
+import io.hadron.operations.data.Starts;
+import io.hadron.operations.work.Document;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hadron connector}. */
+@Command(
+        name = "connector",
+        description = "Show and steer the sources and sinks that workers run.",
+        subcommands = {
+            ConnectorCommand.ListAll.class,
+            ConnectorCommand.Describe.class,
+            ConnectorCommand.Pause.class,
+            ConnectorCommand.Resume.class,
+            ConnectorCommand.Parked.class,
+            ConnectorCommand.Retry.class,
+            ConnectorCommand.Discard.class,
+            ConnectorCommand.Reset.class
+        })
+public final class ConnectorCommand {
+    private ConnectorCommand() {}
+
+    private static Document find(Session session, String name) {
+        return ConnectorOperations.find(session, session.names().ref("Connector", name));
+    }
+
+    private static int show(Session session, ObjectNode status) {
+        session.output().object(status, ConnectorText::of);
+        return ExitCode.OK;
+    }
+
+    @Command(name = "list", description = "List the connectors, with their states.")
+    static final class ListAll extends CliCommand {
+
+        @Override
+        protected int run(Session session) {
+            return session.print(
+                    ConnectorOperations.list(session, session.listedNamespace()),
+                    ConnectorText.TABLE);
+        }
+    }
+
+    abstract static class OneOrAll extends CliCommand {
+        private final ConnectorOrders.Order order;
+
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "NAME",
+                description = "The connector.")
+        private String name = "";
+
+        @Option(names = "--all", description = "All connectors of the namespace.")
+        private boolean all;
+
+        OneOrAll(ConnectorOrders.Order order) {
+            this.order = order;
+        }
+
+        @Override
+        protected int run(Session session) {
+            if (all != name.isEmpty()) {
+                throw OperationFailure.usage(
+                        "give either a NAME or --all", "hadron connector list shows the names");
+            }
+            return all
+                    ? session.print(
+                            ConnectorOrders.toAll(session, session.target().namespace(), order),
+                            ConnectorText.TABLE)
+                    : show(session, order.give(session, find(session, name)));
+        }
+    }
+
+    @Command(
+            name = "describe",
+            description = "Show a connector, its tasks, and the cause of its wait.")
+    static final class Describe extends OneOrAll {
+        Describe() {
+            super(ConnectorOperations::status);
+        }
+    }
+
+    @Command(
+            name = "pause",
+            description = "Stop a connector. Running turns and calls still finish.")
+    static final class Pause extends OneOrAll {
+        Pause() {
+            super(ConnectorOrders::pause);
+        }
+    }
+
+    @Command(name = "resume", description = "Continue after a pause.")
+    static final class Resume extends OneOrAll {
+        Resume() {
+            super(ConnectorOrders::resume);
+        }
+    }
+
+    @Command(name = "retry", description = "Run the parked tasks and records again.")
+    static final class Retry extends OneOrAll {
+        Retry() {
+            super(ConnectorOrders::retry);
+        }
+    }
+
+    @Command(name = "parked", description = "List the parked tasks and records, with their causes.")
+    static final class Parked extends CliCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The connector.")
+        private String name = "";
+
+        @Option(
+                names = "--limit",
+                paramLabel = "N",
+                description = "At most this many. Default: 100.")
+        private int limit = 100;
+
+        @Override
+        protected int run(Session session) {
+            return session.print(
+                    ConnectorOperations.parked(
+                            session, session.names().ref("Connector", name), limit),
+                    ConnectorText.PARKED);
+        }
+    }
+
+    @Command(name = "discard", description = "Give up the parked files and records.")
+    static final class Discard extends CliCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The connector.")
+        private String name = "";
+
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not ask.")
+        private boolean yes;
+
+        @Override
+        protected int run(Session session) {
+            Document connector = find(session, name);
+            Confirmation.require(
+                    session,
+                    yes,
+                    "Give up the parked files and records of " + connector.ref() + "?");
+            return show(session, ConnectorOrders.discard(session, connector));
+        }
+    }
+
+    @Command(name = "reset", description = "Move a sink in its input, or start a source afresh.")
+    static final class Reset extends CliCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The connector.")
+        private String name = "";
+
+        @Option(
+                names = "--to",
+                required = true,
+                paramLabel = "START",
+                description = "first, latest or a time; 15m is fifteen minutes ago.")
+        private String to = "";
+
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not ask.")
+        private boolean yes;
+
+        @Override
+        protected int run(Session session) {
+            StartAt start = Starts.parse(session, "--to", to);
+            Document connector = find(session, name);
+            Confirmation.require(
+                    session, yes, "Reset " + connector.ref() + ", and repeat or skip its records?");
+            return show(session, ConnectorOrders.reset(session, connector, start));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.hadron.cli.connector;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.cli.output.Column;
+import io.hadron.cli.output.Table;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Connectors for people. */
+public final class ConnectorText {
+    static final Table TABLE =
+            new Table(
+                    Column.text("NAMESPACE", "namespace"),
+                    Column.text("NAME", "name"),
+                    Column.text("STATE", "state"),
+                    new Column("WORKERS", ConnectorText::workers, false),
+                    Column.number("RECORDS", "records"),
+                    Column.number("LAG", "lag"),
+                    Column.number("PARKED", "parked"),
+                    new Column("CAUSE", row -> row.path("waitsFor").asText("-"), false),
+                    Column.text("ERROR", "error"));
+    static final Table PARKED =
+            new Table(
+                    Column.text("ID", "id"),
+                    Column.text("SINCE", "parkedAt"),
+                    Column.text("ERROR", "error"));
+    private static final Table TASKS =
+            new Table(
+                    Column.text("TASK", "id"),
+                    Column.text("STATE", "state"),
+                    Column.text("WORKER", "worker"),
+                    Column.text("CHECKPOINT", "checkpoint"),
+                    Column.text("ERROR", "error"));
+
+    private ConnectorText() {}
+
+    private static String workers(JsonNode status) {
+        return status.path("workers").isEmpty()
+                ? "-"
+                : String.join(", ", Json.texts(status.path("workers")));
+    }
+
+    public static String of(JsonNode status) {
+        StringBuilder out =
+                new StringBuilder(
+                        "Connector "
+                                + status.path("namespace").asText()
+                                + "/"
+                                + status.path("name").asText()
+                                + ": "
+                                + status.path("state").asText()
+                                + "\n");
+        for (String field : List.of("source", "sink", "stage", "input", "output", "account")) {
+            line(out, field, Json.text(status, field));
+        }
+        line(out, "workers", workers(status));
+        for (String field : List.of("records", "lag", "parked")) {
+            line(out, field, Figures.count(status.path(field).asLong()));
+        }
+        for (String field : List.of("skipped", "retried", "discarded")) {
+            long count = status.path(field).asLong();
+            line(out, field, count == 0 ? null : Figures.count(count));
+        }
+        status.path("counters")
+                .forEachEntry((name, count) -> line(out, name, Figures.count(count.asLong())));
+        long throttledMs = status.path("throttledMs").asLong();
+        line(out, "throttled", throttledMs == 0 ? null : Figures.age(throttledMs));
+        line(out, "progress", Json.text(status, "lastProgress"));
+        line(out, "note", Json.text(status, "note"));
+        line(out, "error", Json.text(status, "error"));
+        line(out, "waiting", Json.text(status, "waitsFor"));
+        List<JsonNode> tasks = status.path("tasks").valueStream().toList();
+        return tasks.isEmpty() ? out.toString() : out + "\n" + TASKS.render(tasks);
+    }
+
+    private static void line(StringBuilder out, String label, @Nullable String text) {
+        if (text != null) {
+            out.append("  %-10s %s".formatted(Table.oneLine(label) + ":", Table.oneLine(text)))
+                    .append('\n');
+        }
+    }
+}

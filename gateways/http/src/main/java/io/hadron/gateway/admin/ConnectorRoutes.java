@@ -1,0 +1,141 @@
+package io.hadron.gateway.admin;
+
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.gateway.insight.Polls;
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.Report;
+import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.connector.ConnectorOrders;
+import io.hadron.operations.data.Starts;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.worker.WorkerOperations;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The routes of {@code hadron connector} and {@code hadron worker}. */
+final class ConnectorRoutes {
+    private static final String CONNECTOR = "/connectors/{namespace}/{name}";
+
+    /** The window of parked records that a retry holds. */
+    private static final int UNPARKING_MEMORY = 16 << 20;
+
+    private static final Param<Duration> SINCE =
+            Param.duration("since", "List dead workers for this long.").orElse("10m");
+    private static final Param<String> WHOLE_NAMESPACE =
+            Param.text("namespace", "The namespace of the connectors.").required();
+    private static final Param<Integer> LIMIT =
+            Param.integer("limit", 1, 1_000, "At most this many.").orElse("100");
+    private static final Param<String> TO =
+            Param.text("to", "first, latest or a time; 15m is fifteen minutes ago.").required();
+
+    private ConnectorRoutes() {}
+
+    static List<Route> routes(Polls polls) {
+        return Stream.of(
+                        views(polls),
+                        orders("pause", "Pause", ConnectorOrders::pause, 0),
+                        orders("resume", "Resume", ConnectorOrders::resume, 0),
+                        orders(
+                                "retry",
+                                "Retry the parked work of",
+                                ConnectorOrders::retry,
+                                UNPARKING_MEMORY),
+                        losses())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Route> views(Polls polls) {
+        return List.of(
+                Route.get("/workers", "List the workers.")
+                        .command("worker list")
+                        .params(Param.NAMESPACE, SINCE)
+                        .listing()
+                        .handle(request ->
+                                polls.figures(
+                                        request,
+                                        call ->
+                                                Report.of(
+                                                        WorkerOperations.list(
+                                                                call,
+                                                                request.get(Param.NAMESPACE),
+                                                                request.get(SINCE))))),
+                Route.get("/connectors", "List the connectors, with their states.")
+                        .command("connector list")
+                        .params(Param.NAMESPACE)
+                        .listing()
+                        .handle(request ->
+                                polls.figures(
+                                        request,
+                                        call ->
+                                                ConnectorOperations.list(
+                                                        call, request.get(Param.NAMESPACE)))),
+                Route.get(CONNECTOR, "Show a connector, its tasks, and the cause of its wait.")
+                        .command("connector describe")
+                        .listing()
+                        .handle(request ->
+                                Answer.json(ConnectorOperations.describe(request, ref(request)))),
+                Route.get(CONNECTOR + "/parked", "List the parked tasks and records.")
+                        .command("connector parked")
+                        .params(LIMIT)
+                        .listing()
+                        .handle(request ->
+                                Answer.report(
+                                        ConnectorOperations.parked(
+                                                request, ref(request), request.get(LIMIT)))));
+    }
+
+    private static List<Route> orders(
+            String verb, String summary, ConnectorOrders.Order order, int memory) {
+        return List.of(
+                Route.post(CONNECTOR + "/" + verb, summary + " a connector.")
+                        .command("connector " + verb)
+                        .handle(request -> toOne(request, order, memory)),
+                Route.post("/connectors/" + verb, summary + " all connectors of a namespace.")
+                        .command("connector " + verb)
+                        .params(WHOLE_NAMESPACE)
+                        .handle(request -> {
+                            request.charge(memory);
+                            return Answer.report(
+                                    ConnectorOrders.toAll(
+                                            request, request.get(WHOLE_NAMESPACE), order));
+                        }));
+    }
+
+    private static List<Route> losses() {
+        return List.of(
+                Route.post(CONNECTOR + "/discard", "Give up the parked files and records.")
+                        .command("connector discard")
+                        .handle(request ->
+                                toOne(request, ConnectorOrders::discard, UNPARKING_MEMORY)),
+                Route.post(
+                                CONNECTOR + "/reset",
+                                "Move a sink in its input, or start a source afresh.")
+                        .command("connector reset")
+                        .params(TO)
+                        .handle(request -> {
+                            StartAt start = Starts.parse(request, TO.name(), request.get(TO));
+                            return toOne(
+                                    request,
+                                    (call, connector) ->
+                                            ConnectorOrders.reset(call, connector, start),
+                                    0);
+                        }));
+    }
+
+    private static Answer toOne(Request request, ConnectorOrders.Order order, int memory) {
+        Document connector = ConnectorOperations.find(request, ref(request));
+        request.charge(memory);
+        return Answer.json(order.give(request, connector));
+    }
+
+    private static ObjectRef ref(Request request) {
+        return request.names()
+                .ref("Connector", request.path("namespace") + "/" + request.path("name"));
+    }
+}
