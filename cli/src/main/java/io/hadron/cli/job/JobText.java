@@ -9,7 +9,7 @@ import io.hadron.operations.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Jobs for people. */
-final class JobText {
+public final class JobText {
     static final Table TABLE =
             new Table(
                     Column.text("NAMESPACE", "namespace"),
@@ -34,7 +34,7 @@ final class JobText {
         return Figures.count(job.path("tasks").path(field).asLong());
     }
 
-    static String of(ObjectNode job) {
+    public static String of(ObjectNode job) {
         return "Job "
                 + job.path("namespace").asText()
                 + "/"

@@ -2,7 +2,9 @@ package io.hadron.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.connector.ConnectorText;
 import io.hadron.cli.group.GroupText;
+import io.hadron.cli.job.JobText;
 import io.hadron.cli.output.Column;
 import io.hadron.cli.output.Table;
 import io.hadron.cli.pipeline.PipelineText;
@@ -17,7 +19,6 @@ import io.hadron.operations.schema.ObjectOperations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -81,16 +82,10 @@ public final class DescribeCommand extends CliCommand {
         }
         status.path("owned")
                 .forEach(part -> out.append("  owns ").append(part.asText()).append('\n'));
-        String kind = node.path("kind").asText().toLowerCase(Locale.ROOT);
-        if (kind.equals("connector") || kind.equals("job")) {
-            out.append(
-                    "\nIts state: hadron "
-                            + kind
-                            + " describe "
-                            + namespace
-                            + "/"
-                            + node.path("name").asText()
-                            + "\n");
+        if (node.path("kind").asText().equals("Connector")) {
+            out.append('\n').append(ConnectorText.of(status));
+        } else if (node.path("kind").asText().equals("Job")) {
+            out.append('\n').append(JobText.of((ObjectNode) status));
         }
         return out.toString();
     }

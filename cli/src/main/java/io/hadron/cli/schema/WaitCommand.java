@@ -27,10 +27,10 @@ public final class WaitCommand extends CliCommand {
 
     @Option(
             names = "--for",
-            paramLabel = "ready|whole|deleted",
+            paramLabel = "STATE",
             defaultValue = "ready",
             description =
-                    "State to wait for (default: ready). A cluster is whole when all replicas"
+                    "ready (default), whole, deleted, running (a connector) or done (a job). A cluster is whole when all replicas"
                             + " are in sync.")
     private WantedState wanted = WantedState.READY;
 

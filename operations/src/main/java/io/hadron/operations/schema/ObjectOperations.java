@@ -8,8 +8,11 @@ import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Kind;
 import io.hadron.operations.Call;
+import io.hadron.operations.Json;
 import io.hadron.operations.Suggestions;
+import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.group.GroupJson;
+import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.pipeline.PipelineJson;
 import io.hadron.operations.work.Documents;
 import java.util.ArrayList;
@@ -69,7 +72,14 @@ public final class ObjectOperations {
                     PipelineJson.of(
                             call.admin().pipelines().describe(ref.namespace() + "/" + ref.name())));
         } else if (Kind.of(ref.kind()).filter(Kind::isWork).isPresent()) {
-            ArrayNode owned = node.putObject("status").putArray("owned");
+            ObjectNode status =
+                    switch (ref.kind()) {
+                        case "Connector" -> ConnectorOperations.describe(call, ref);
+                        case "Job" -> JobOperations.describe(call, ref);
+                        default -> Json.object();
+                    };
+            node.set("status", status);
+            ArrayNode owned = status.putArray("owned");
             Documents.of(description.object())
                     .ownedObjects()
                     .forEach(part -> owned.add(part.toString()));

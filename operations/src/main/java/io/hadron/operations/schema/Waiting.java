@@ -11,6 +11,9 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.job.Job;
+import io.hadron.operations.job.JobStatus;
 import io.hadron.operations.work.Documents;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +50,11 @@ public final class Waiting {
         }
         ObjectRef ref = cluster ? null : names.parse(object);
         String what = ref == null ? "cluster" : ref.toString();
+        if ((wanted == WantedState.RUNNING && !what.startsWith("Connector/"))
+                || (wanted == WantedState.DONE && !what.startsWith("Job/"))) {
+            throw OperationFailure.usage(
+                    "only a connector can be running, and only a job done", "use --for ready");
+        }
         long start = System.nanoTime();
         Duration timeout = call.timeout();
         String last = "no node has answered yet";
@@ -115,6 +123,17 @@ public final class Waiting {
         if (!exists) {
             return "it does not exist";
         }
+        if (wanted == WantedState.RUNNING) {
+            return missingState(ConnectorOperations.describe(call, ref));
+        }
+        if (wanted == WantedState.DONE) {
+            JobStatus job = Job.find(call, ref).status();
+            OperationFailure failure = job.failure();
+            if (failure != null && job.hasEnded()) {
+                throw failure;
+            }
+            return missingState(job.json());
+        }
         return switch (ref.kind()) {
             case "Stream" -> missingPartitions(ref);
             case "Group" -> missingControllers(ref.namespace() + "/" + ref.name());
@@ -136,6 +155,13 @@ public final class Waiting {
                             .orElse("");
             default -> "";
         };
+    }
+
+    private String missingState(ObjectNode status) {
+        String state = status.path("state").asText();
+        return state.equals(wanted.name())
+                ? ""
+                : ("it is " + state + ". " + status.path("waitsFor").asText("")).strip();
     }
 
     private String missingPartitions(ObjectRef stream) {
