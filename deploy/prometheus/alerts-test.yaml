@@ -28,3 +28,18 @@ tests:
           - exp_labels: {severity: critical, instance: a, code: INTERNAL}
             exp_annotations: {summary: "a answers with INTERNAL. Read its log."}
       - {eval_time: 15m, alertname: HadronErrors, exp_alerts: []}
+
+  - name: an owned group alerts under the name of its connector
+    interval: 1m
+    input_series:
+      - {series: 'hadron_group_lag_messages{namespace="shop", group="connector~inbox~7~parked"}', values: 1x20}
+      - {series: 'hadron_group_lag_seconds{namespace="shop", group="connector~inbox~7~parked"}', values: 900x20}
+      - {series: 'hadron_group_lag_seconds{namespace="shop", group="connector~inbox~7~rate"}', values: 900x20}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: HadronGroupBehind, exp_alerts: []}
+      - {eval_time: 15m, alertname: HadronConnectorBehind, exp_alerts: []}
+      - eval_time: 15m
+        alertname: HadronConnectorParked
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, connector: inbox}
+            exp_annotations: {summary: "Work is parked. See hadron connector parked shop/inbox."}

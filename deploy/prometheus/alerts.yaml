@@ -81,17 +81,31 @@ groups:
           summary: "Readers on {{ $labels.instance }} wait for a transaction. See hadron tx list."
 
       - alert: HadronGroupBehind
-        expr: max by (namespace, group) (hadron_group_lag_seconds) > 600
+        expr: max by (namespace, group) (hadron_group_lag_seconds{group!~".*~.*"}) > 600
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "A group is behind. See hadron group describe {{ $labels.namespace }}/{{ $labels.group }}."
 
       - alert: HadronDeadLetters
-        expr: sum by (namespace, stream) (increase(hadron_stream_dead_letters_total[15m])) > 0
+        expr: sum by (namespace, stream) (increase(hadron_stream_dead_letters_total{stream!~".*~.*"}[15m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "Messages of {{ $labels.stream }} were given up. See hadron dlq list."
+          summary: "Messages of {{ $labels.stream }} were given up. See hadron dlq list and hadron connector list."
+
+      - alert: HadronConnectorBehind
+        expr: max by (namespace, connector) (label_replace(hadron_group_lag_seconds{group=~"connector~.*~(input|tasks)"}, "connector", "$1", "group", "connector~([^~]+)~.*")) > 600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A connector is behind, or has no worker. See hadron connector describe {{ $labels.namespace }}/{{ $labels.connector }}."
+
+      - alert: HadronConnectorParked
+        expr: max by (namespace, connector) (label_replace(hadron_group_lag_messages{group=~"connector~.*~parked"}, "connector", "$1", "group", "connector~([^~]+)~.*")) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Work is parked. See hadron connector parked {{ $labels.namespace }}/{{ $labels.connector }}."
 
       - alert: HadronInstancesParked
         expr: sum by (namespace, pipeline) (hadron_stage_parked) > 0

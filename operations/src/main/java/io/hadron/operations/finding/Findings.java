@@ -34,6 +34,7 @@ public final class Findings {
 
     private static final int MOST_OF_A_KIND = 50;
 
+    private final WorkFindings work = new WorkFindings();
     private volatile Deadline certificatesFine = Deadline.after(Duration.ZERO);
 
     /**
@@ -72,6 +73,10 @@ public final class Findings {
                                 DeadLetterOperations.poll(letters, namespace, groups.get()),
                                 groups.get())));
 
+        checks.put("Workers", deadline.begin(() -> WorkFindings.ofWorkers(letters, namespace)));
+        checks.put(
+                "Connectors", deadline.begin(() -> WorkFindings.ofConnectors(letters, namespace)));
+        checks.put("Jobs", deadline.begin(() -> work.ofJobs(letters, namespace)));
         List<Finding> found = new ArrayList<>();
         boolean forbidden = !ofCluster;
         for (var check : checks.entrySet()) {

@@ -1,0 +1,153 @@
+package io.hadron.operations.finding;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.operations.Call;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Report;
+import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.finding.Finding.Kind;
+import io.hadron.operations.job.Job;
+import io.hadron.operations.job.JobStatus;
+import io.hadron.operations.worker.WorkerOperations;
+import io.hadron.proto.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The rules for workers, connectors and jobs. A pause and a clean stop are no findings.
+ * Thread-safe.
+ */
+final class WorkFindings {
+    private static final Duration DEAD_SHOWN = Duration.ofMinutes(2);
+    private static final int MOST_REMEMBERED = 100_000;
+
+    /** Ended jobs stay for days, and are read only once. */
+    private final Set<Long> ended = ConcurrentHashMap.newKeySet();
+
+    static List<Finding> ofWorkers(Call call, String namespace) {
+        List<Finding> found = new ArrayList<>();
+        for (ObjectNode worker : visibleWorkers(call, namespace)) {
+            String name = nameOf(worker);
+            String state = worker.path("state").asText();
+            String list = "hadron worker list -n " + worker.path("namespace").asText();
+            if (state.equals("DEAD") && !worker.path("stopped").asBoolean()) {
+                found.add(
+                        Kind.WORKER_DOWN
+                                .at(
+                                        "Worker/" + name,
+                                        "The worker "
+                                                + name
+                                                + " has been silent for "
+                                                + Figures.age(worker.path("silentMs").asLong())
+                                                + ".")
+                                .advise(
+                                        "Read its log, and start it again. Matching workers take over its work.",
+                                        list));
+            } else if (state.equals("LOW_MEMORY")) {
+                found.add(
+                        Kind.LOW_MEMORY
+                                .at(
+                                        "Worker/" + name,
+                                        "The worker "
+                                                + name
+                                                + " is low on memory, and takes no work.")
+                                .advise("Give it more memory, or fewer slots.", list));
+            }
+        }
+        return found;
+    }
+
+    private static List<ObjectNode> visibleWorkers(Call call, String namespace) {
+        try {
+            return WorkerOperations.list(call, namespace, DEAD_SHOWN);
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    static List<Finding> ofConnectors(Call call, String namespace) {
+        Report<List<ObjectNode>> connectors = ConnectorOperations.list(call, namespace);
+        List<Finding> found = new ArrayList<>();
+        connectors
+                .notes()
+                .forEach(
+                        note -> found.add(Finding.unchecked(Finding.CLUSTER, "A connector", note)));
+        connectors.json().forEach(connector -> add(found, connector));
+        return found;
+    }
+
+    private static void add(List<Finding> found, ObjectNode status) {
+        String name = nameOf(status);
+        String object = "Connector/" + name;
+        String subject = "The connector " + name;
+        String cause = status.hasNonNull("error") ? ": " + status.path("error").asText() : ".";
+        String describe = "hadron connector describe " + name;
+        Finding trouble =
+                switch (status.path("state").asText()) {
+                    case "HALTED" -> Kind.HALTED_CONNECTOR.at(object, subject + " has no worker.");
+                    // The pipeline has the finding for parked instances.
+                    case "PARKED" ->
+                            status.hasNonNull("stage") && !status.hasNonNull("error")
+                                    ? null
+                                    : Kind.PARKED_CONNECTOR
+                                            .at(object, subject + " has parked work" + cause)
+                                            .with("count", status.path("parked").asLong());
+                    case "RETRYING" ->
+                            Kind.FAILING_CONNECTOR.at(object, subject + " fails" + cause);
+                    default -> null;
+                };
+        if (trouble != null) {
+            found.add(trouble.advise(status.path("waitsFor").asText(), describe));
+        }
+        long skipped = status.path("skipped").asLong();
+        if (skipped > 0 && status.path("lag").asLong() > 0) {
+            found.add(
+                    Kind.SKIPPED_RECORDS
+                            .at(
+                                    object,
+                                    subject
+                                            + " is behind, and has lost "
+                                            + Finding.counted(skipped, "record")
+                                            + " to retention or a trim.")
+                            .advise("Keep its input for longer, or make the sink faster.", describe)
+                            .with("count", skipped));
+        }
+    }
+
+    List<Finding> ofJobs(Call call, String namespace) {
+        if (ended.size() > MOST_REMEMBERED) {
+            ended.clear();
+        }
+        List<Finding> found = new ArrayList<>();
+        for (ObjectInfo job : call.admin().get("Job", namespace, "")) {
+            if (ended.contains(job.id())) {
+                continue;
+            }
+            JobStatus status = Job.find(call, job.ref()).status();
+            String name = job.ref().namespace() + "/" + job.ref().name();
+            if (status.hasEnded()) {
+                ended.add(job.id());
+            } else if (!status.isStaffed()) {
+                found.add(
+                        Kind.HALTED_JOB
+                                .at("Job/" + name, "The job " + name + " has no worker.")
+                                .advise(
+                                        String.valueOf(status.waitsFor()),
+                                        "hadron job describe " + name));
+            }
+        }
+        return found;
+    }
+
+    private static String nameOf(ObjectNode row) {
+        return row.path("namespace").asText() + "/" + row.path("name").asText();
+    }
+}
