@@ -138,6 +138,6 @@ final class Unparking {
         for (RecordHeader header : message.headers()) {
             copy = copy.header(header.key(), header.value());
         }
-        return copy;
+        return copy.timestamp(message.timestamp());
     }
 }
