@@ -7,8 +7,10 @@ import io.hadron.client.Message;
 import io.hadron.client.Publisher;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.core.model.Owned;
+import io.hadron.operations.Call;
+import io.hadron.operations.connector.ConnectorOrders;
 import io.hadron.operations.work.Report;
-import io.hadron.proto.batch.RecordHeader;
+import io.hadron.worker.load.Pushes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,11 +42,7 @@ public record OneConnector(Tenant tenant) {
     }
 
     public void publish(Stream<Event> events) {
-        publishTo(tenant.name() + "/in", events);
-    }
-
-    private void publishTo(String stream, Stream<Event> events) {
-        try (Publisher publisher = tenant.client().publisher(stream)) {
+        try (Publisher publisher = tenant.client().publisher(tenant.name() + "/in")) {
             events.map(publisher::publishAsync).toList().forEach(CompletableFuture::join);
         }
     }
@@ -54,11 +52,11 @@ public record OneConnector(Tenant tenant) {
     }
 
     public void pause() {
-        tenant.client().admin().pause(tenant.document("c").group());
+        ConnectorOrders.pause(call(), tenant.document("c"));
     }
 
     public void resume() {
-        tenant.client().admin().resume(tenant.document("c").group());
+        ConnectorOrders.resume(call(), tenant.document("c"));
     }
 
     public void awaitLag(long lag) {
@@ -73,12 +71,12 @@ public record OneConnector(Tenant tenant) {
         return tenant.records(tenant.document("c").owned(Owned.PARKED));
     }
 
-    public void retry(Message parked) {
-        Event copy = Event.record(parked.key(), parked.value());
-        for (RecordHeader header : parked.headers()) {
-            copy = copy.header(header.key(), header.value());
-        }
-        publishTo(tenant.document("c").owned(Owned.TASKS), Stream.of(copy));
+    public void retry() {
+        ConnectorOrders.retry(call(), tenant.document("c"));
+    }
+
+    private Call call() {
+        return new Pushes(tenant.client(), tenant.name());
     }
 
     /** Waits for a report that meets the condition. */

@@ -197,12 +197,14 @@ class SinkServiceTest {
                 .extracting(parked -> parked.header("hadron-dl-reason"))
                 .containsExactly("No bad ones.");
 
-        connector.retry(connector.parked().getFirst());
-        await("the second parking", () -> connector.parked().size() == 2);
+        connector.retry();
+        await("the second parking", () -> connector.parked().size() == 1);
         broken.set(false);
-        connector.retry(connector.parked().getLast());
+        connector.retry();
         await("the retry", () -> !mended.isEmpty());
         assertThat(mended.getFirst()).hasToString(tenant.records("in").get(2).toString());
+        assertThat(mended.getFirst().timestamp())
+                .isEqualTo(tenant.records("in").get(2).timestamp());
         assertThat(mended.getFirst().headers()).hasSize(1);
         assertThat(tenant.values("in")).hasSize(4);
     }
