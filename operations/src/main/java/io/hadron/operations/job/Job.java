@@ -107,7 +107,7 @@ public final class Job {
     /** May be repeated. Reports a CONFLICT if the job has ended in another way. */
     public Report<ObjectNode> cancel() {
         try (Publisher seen = call.client().publisher(streams.job().owned(Owned.SEEN))) {
-            seen.publish(JobEnd.cancelled(System.currentTimeMillis()).event());
+            seen.publish(JobEnd.cancelled(streams.nowMs()).event());
         }
         JobStatus status = status();
         Report<ObjectNode> report = Report.of(status.json());

@@ -78,6 +78,14 @@ public record JobStreams(HadronClient client, Document job, Duration timeout) {
         return Reports.read(client, job.namespace(), Reports.SILENCE, timeout).live();
     }
 
+    /**
+     * The cluster's time, so that no wrong clock of a client shortens {@code keep}. Before a
+     * namespace's first worker it is the local time.
+     */
+    public long nowMs() {
+        return Reports.clock(client.admin(), job.namespace()).orElseGet(System::currentTimeMillis);
+    }
+
     /** Reads a result with the memory of a few chunks. */
     public InputStream open(StoredResult result) {
         return result.chunks().isEmpty()

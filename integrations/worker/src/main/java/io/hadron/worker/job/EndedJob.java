@@ -1,9 +1,9 @@
 package io.hadron.worker.job;
 
 import io.hadron.client.HadronException;
-import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Owned;
+import io.hadron.operations.job.JobStreams;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.JobEnd;
 import io.hadron.worker.turn.TaskHandler;
@@ -19,16 +19,17 @@ record EndedJob(Duration rest) implements TaskHandler {
     private static final Duration LONGEST_REST = Duration.ofDays(1);
     private static final Duration AFTER_REFUSAL = Duration.ofHours(1);
 
-    static EndedJob keepOrDelete(Admin admin, Document job, JobEnd end) {
+    static EndedJob keepOrDelete(JobStreams streams, JobEnd end) {
+        Document job = streams.job();
         long endedMs = Math.max(end.timeMs(), job.createdMs());
-        Duration left = job.spec().keep().minusMillis(System.currentTimeMillis() - endedMs);
+        Duration left = job.spec().keep().minusMillis(streams.nowMs() - endedMs);
         if (left.isPositive()) {
             return new EndedJob(left.compareTo(LONGEST_REST) < 0 ? left : LONGEST_REST);
         }
         // The stream's name holds the job's id, so this cannot delete a later job of the same name.
         ObjectRef seen = new ObjectRef("Stream", job.namespace(), job.ownedName(Owned.SEEN));
         try {
-            admin.delete(List.of(job.ref(), seen), true);
+            streams.client().admin().delete(List.of(job.ref(), seen), true);
             LOG.info("Deleted job {}: its keep time has passed", job.name());
         } catch (HadronException.NotFound deleted) {
             // Another worker was first.

@@ -63,7 +63,7 @@ public final class JobTasks implements TaskHandler {
         JobStreams streams = new JobStreams(scope.client(), scope.document(), READ_TIMEOUT);
         JobEnd end = streams.marks().end();
         if (end != null) {
-            return EndedJob.keepOrDelete(scope.client().admin(), scope.document(), end);
+            return EndedJob.keepOrDelete(streams, end);
         }
         FirstPlan.publish(scope.client(), scope.document());
         return new JobTasks(
@@ -137,7 +137,7 @@ public final class JobTasks implements TaskHandler {
     private void finish(Turn turn, byte[] result) {
         turn.alive();
         StoredResult stored = store.inChunks(result);
-        end(turn, JobEnd.done(System.currentTimeMillis(), stored));
+        end(turn, JobEnd.done(streams.nowMs(), stored));
     }
 
     private void end(Turn turn, JobEnd end) {
@@ -162,7 +162,7 @@ public final class JobTasks implements TaskHandler {
             end(
                     turn,
                     JobEnd.failed(
-                            System.currentTimeMillis(),
+                            streams.nowMs(),
                             step + " failed" + count + ": " + scope.describe(cause)));
         } else {
             turn.retry(task, cause);

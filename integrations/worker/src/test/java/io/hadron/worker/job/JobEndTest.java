@@ -14,7 +14,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.job.JobState.Phase;
-import io.hadron.operations.work.Document;
+import io.hadron.operations.job.JobStreams;
 import io.hadron.operations.work.Documents;
 import io.hadron.operations.work.JobEnd;
 import io.hadron.plugin.Fatal;
@@ -221,7 +221,7 @@ class JobEndTest {
         jobs.files("a");
         Worker worker = tenant.worker("w1", 1, code((input, _, _) -> input));
         Job kept = jobs.submit("kept", "");
-        Document brief = jobs.submit("brief", "'keep': '1s'").streams().job();
+        JobStreams brief = jobs.submit("brief", "'keep': '1s'").streams();
         Jobs.end(kept);
         TestCluster.await(
                 "the deletion", () -> jobs.admin().get("Job", tenant.name(), "brief").isEmpty());
@@ -230,7 +230,7 @@ class JobEndTest {
 
         // A worker that was frozen meanwhile must not delete the next job of that name.
         Job again = jobs.submit("brief", "");
-        EndedJob.keepOrDelete(jobs.admin(), brief, JobEnd.cancelled(0));
+        EndedJob.keepOrDelete(brief, JobEnd.cancelled(0));
         assertThat(result(again)).isEqualTo("a");
     }
 
