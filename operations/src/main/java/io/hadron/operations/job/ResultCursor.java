@@ -5,6 +5,7 @@ import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.work.TaskResult;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class ResultCursor implements AutoCloseable {
     /** Beyond this, only the offset of an early result is kept, and the record is read twice. */
     private static final int HELD_BYTES = 2 << 20;
+
+    private static final int NEIGHBOURS = 1_000;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Early(long offset, byte @Nullable [] value) {}
@@ -52,9 +55,7 @@ public final class ResultCursor implements AutoCloseable {
             }
             // A smaller number is a late commit into a gap that was passed after the job's end.
             if (result.task() > nextTask) {
-                boolean fits = heldBytes + value.length <= HELD_BYTES;
-                heldBytes += fits ? value.length : 0;
-                early.put(result.task(), new Early(message.offset(), fits ? value : null));
+                hold(result.task(), message.offset(), value);
             }
         }
         return takeEarliest();
@@ -83,8 +84,32 @@ public final class ResultCursor implements AutoCloseable {
                         .from(StartAt.offset(offset))
                         .bufferBytes(64 << 10)
                         .open()) {
-            return TaskResult.decode(streams.valueAt(again, offset));
+            TaskResult result = TaskResult.decode(streams.valueAt(again, offset));
+            holdNeighbours(again);
+            return result;
         }
+    }
+
+    /** The next records are usually due soon, and would else need a reader each. */
+    private void holdNeighbours(Reader again) {
+        for (int left = NEIGHBOURS; left > 0 && heldBytes < HELD_BYTES / 2; left--) {
+            Message message = again.poll(Duration.ZERO);
+            byte[] value = message == null ? null : message.value();
+            if (value == null) {
+                return;
+            }
+            long task = TaskResult.decode(value).task();
+            Early known = early.get(task);
+            if (known != null && known.value() == null) {
+                hold(task, known.offset(), value);
+            }
+        }
+    }
+
+    private void hold(long task, long offset, byte[] value) {
+        boolean fits = heldBytes + value.length <= HELD_BYTES;
+        heldBytes += fits ? value.length : 0;
+        early.put(task, new Early(offset, fits ? value : null));
     }
 
     @Override
