@@ -82,8 +82,8 @@ class WorkerProcessTest {
             assertThat(get(http, metrics.resolve("/ready"))).isEqualTo("ok\n");
             worker.toHandle().destroy();
             assertThat(worker.waitFor()).isZero();
-            assertThat(CliRun.at(url).run("worker", "list", "-o", "json").out())
-                    .contains("\"w1\"", "\"dev\"", "DEAD");
+            assertThat(CliRun.at(url).run("peek", "workers~reports", "--values").out())
+                    .containsPattern("w1.*STOPPED");
         } finally {
             worker.destroyForcibly();
         }
