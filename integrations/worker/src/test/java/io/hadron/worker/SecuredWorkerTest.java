@@ -8,14 +8,18 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Reader;
+import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Json;
+import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.connector.ConnectorOrders;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.job.JobStatus;
 import io.hadron.operations.job.ResultJson;
 import io.hadron.operations.plugin.PluginOperations;
+import io.hadron.operations.work.Document;
 import io.hadron.plugin.Factory;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.node.HadronNode;
@@ -246,5 +250,52 @@ class SecuredWorkerTest {
                                 .withBranch("main", 1));
         awaitRecord("copies", "passed");
         assertThat(worker.report().toString()).doesNotContain("FORBIDDEN");
+        for (String name : List.of("inbox", "handler", "copy")) {
+            await(
+                    "the status of " + name,
+                    () ->
+                            ConnectorOperations.describe(viewer, viewer.ref("Connector", name))
+                                            .path("records")
+                                            .asLong()
+                                    == 1);
+        }
+        ConnectorOrders.reset(
+                author,
+                ConnectorOperations.find(author, author.ref("Connector", "inbox")),
+                StartAt.latest());
+    }
+
+    @Test
+    void anOperatorPausesASinkAndOnlyItsAuthorReachesItsRecords() {
+        hadron.admin().createStream("wages");
+        hadron.inTransaction(atomic -> atomic.publish("wages", Event.record(null, "a")));
+        developer.push("refuse", Pushes.bytes("exit 65"));
+        apply("{kind: Connector, metadata: {name: pay}, spec: {sink: refuse, input: wages}}");
+        Pushes operator =
+                new Pushes(
+                        connect(
+                                hadron.admin()
+                                        .access()
+                                        .createToken("op", List.of("operator"))
+                                        .secret()),
+                        "default");
+        Pushes keeper = with("connectors: [pay]");
+        Pushes author = with("connectors: [pay], consume: [wages]");
+        Document sink = ConnectorOperations.find(keeper, keeper.ref("Connector", "pay"));
+        await(
+                "the parking",
+                () -> ConnectorOperations.status(operator, sink).path("parked").asLong() == 1);
+
+        assertThat(ConnectorOrders.pause(operator, sink).path("state").asText())
+                .isEqualTo("PAUSED");
+        assertForbidden("connectors", () -> ConnectorOrders.resume(working, sink));
+        assertForbidden("connectors", () -> ConnectorOrders.retry(operator, sink));
+        assertForbidden("consume", () -> ConnectorOperations.parked(keeper, sink.ref(), 1));
+        assertForbidden("consume", () -> ConnectorOrders.reset(keeper, sink, StartAt.first()));
+        assertThat(ConnectorOrders.retry(author, sink).path("retried").asLong()).isOne();
+        ConnectorOrders.reset(author, sink, StartAt.latest());
+        assertThat(ConnectorOrders.resume(keeper, sink).path("state").asText())
+                .isNotEqualTo("PAUSED");
+        keeper.admin().delete(List.of(sink.ref()), true);
     }
 }
