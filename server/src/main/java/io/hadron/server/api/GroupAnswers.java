@@ -102,6 +102,7 @@ final class GroupAnswers {
 
     GroupListResponse seek(GroupSeekRequest request) throws RequestFailure, InterruptedException {
         GroupInfo group = find(request.getNamespace(), request.getName());
+        requireMovable(group);
         Start start = request.getStart();
         Queue<SeekReport> reports = new ConcurrentLinkedQueue<>();
         GroupListResponse moved =
@@ -145,7 +146,25 @@ final class GroupAnswers {
 
     DelayedResponse cancel(DelayedRequest request) throws RequestFailure, InterruptedException {
         Part part = part(request.getGroup(), request.getConsumerGroup());
+        requireMovable(part.group());
         return part.ask(reply -> part.delayed().cancel(request.getOffset(), reply));
+    }
+
+    /**
+     * A task is its only checkpoint: skipping it strands input, and repeating it doubles records.
+     */
+    private static void requireMovable(GroupInfo group) throws RequestFailure {
+        if (group.spec().stream().isOwned()) {
+            throw new RequestFailure(
+                    Failures.builder(
+                                    ErrorCode.INVALID_REQUEST,
+                                    "the group "
+                                            + group.name()
+                                            + " holds the state of workers, so its messages cannot be skipped or repeated")
+                            .setAdvice(
+                                    "Use hadron connector reset, hadron connector discard, or hadron job cancel.")
+                            .build());
+        }
     }
 
     /** A group on one partition. */

@@ -2,6 +2,7 @@ package io.hadron.worker.source;
 
 import static io.hadron.worker.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
@@ -366,5 +367,15 @@ class SourceTasksTest {
                 .isEqualToIgnoringWhitespace(
                         "01 0000000161 00000000 0000000000000001 00000000 00000001"
                                 + " 0000000162 00000000 0000000000000002 00000000 0000000108");
+    }
+
+    @Test
+    void tasksCannotBeRepeatedOrDroppedThroughTheirGroup() {
+        apply("source: scripted");
+        Admin admin = tenant.client().admin();
+        assertThatThrownBy(() -> admin.seek(owned(Owned.TASKS), StartAt.first()))
+                .hasMessageContaining("hadron connector reset");
+        assertThatThrownBy(() -> admin.cancelDelayed(owned(Owned.TASKS), 0, 0))
+                .hasMessageContaining("hadron connector reset");
     }
 }
