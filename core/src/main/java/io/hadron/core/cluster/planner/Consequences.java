@@ -93,6 +93,10 @@ public final class Consequences {
         switch (now) {
             case SchemaObject.NamespaceInfo _, RoleInfo _ -> {}
             case WorkInfo work -> {
+                if (change.target() instanceof Target.WorkTarget next
+                        && !next.spec().equals(work.spec().with("reset", next.spec().reset()))) {
+                    warn(now, "it starts at once, also if it was paused");
+                }
                 GroupInfo input = state.group(work.owned(Owned.INPUT));
                 if (input != null && backlogs.apply(input).unfinished() > 0) {
                     warn(

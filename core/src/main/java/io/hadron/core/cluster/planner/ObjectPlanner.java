@@ -296,6 +296,14 @@ final class ObjectPlanner {
                             + " --allow-data-loss");
             return SpecFields.target(now);
         }
+        if (now != null && WorkChanges.isOutdatedReset(now, wish)) {
+            problem(
+                    ProblemCode.STALE_REVISION,
+                    wish.origin().of("spec.reset"),
+                    wish.ref() + " differs from the document that resets it",
+                    "repeat hadron connector reset, or remove spec.reset from the file");
+            return SpecFields.target(now);
+        }
         return new Target.WorkTarget(wish.labels(), spec);
     }
 

@@ -70,6 +70,17 @@ public final class WorkChanges {
         return spec;
     }
 
+    /**
+     * A reset sends back the document that it has read, and must not undo a change made meanwhile.
+     */
+    static boolean isOutdatedReset(WorkInfo now, DesiredWork wish) {
+        String reset = wish.spec().reset();
+        return reset != null
+                && !reset.equals(now.spec().reset())
+                && !(wish.labels().equals(now.meta().labels())
+                        && wish.spec().equals(now.spec().with("reset", reset)));
+    }
+
     static boolean startsAfresh(WorkSpec now, WorkSpec next) {
         return !identity(now).equals(identity(next)) || !Objects.equals(now.reset(), next.reset());
     }
