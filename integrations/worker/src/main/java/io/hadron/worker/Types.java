@@ -41,8 +41,10 @@ import org.jspecify.annotations.Nullable;
 /** Connects each kind of document with its code. */
 final class Types implements Opener, Site.Parts, AutoCloseable {
     private final Catalog catalog;
+    private final boolean hasFiles;
 
     Types(HadronClient client, WorkerOptions options) {
+        hasFiles = options.files != null;
         catalog =
                 new Catalog(
                         client,
@@ -92,6 +94,10 @@ final class Types implements Opener, Site.Parts, AutoCloseable {
 
     /** Holds the version of the code until the scope is closed. */
     private Factory factory(Scope scope, Use use, @Nullable CodeRef name) {
+        if (!hasFiles && scope.document().spec().hasSource("directory")) {
+            throw new Refusal(
+                    new Fatal("The worker has no folder for files. Start it with --files DIR."));
+        }
         try {
             Code code =
                     scope.own(

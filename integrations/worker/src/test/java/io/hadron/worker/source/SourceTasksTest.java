@@ -10,6 +10,7 @@ import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.work.Progress;
+import io.hadron.operations.work.Report;
 import io.hadron.operations.work.SourceReset;
 import io.hadron.operations.work.Task;
 import io.hadron.plugin.Fatal;
@@ -18,6 +19,7 @@ import io.hadron.plugin.Split;
 import io.hadron.worker.Tenant;
 import io.hadron.worker.TestCluster;
 import io.hadron.worker.Worker;
+import io.hadron.worker.WorkerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -377,5 +379,23 @@ class SourceTasksTest {
                 .hasMessageContaining("hadron connector reset");
         assertThatThrownBy(() -> admin.cancelDelayed(owned(Owned.TASKS), 0, 0))
                 .hasMessageContaining("hadron connector reset");
+    }
+
+    @Test
+    void aWorkerWithoutFilesLeavesADirectoryToOthers() throws IOException {
+        write("a", "x", "2001");
+        apply("source: directory");
+        Worker bare =
+                tenant.worker(
+                        new WorkerOptions(tenant.name(), "bare")
+                                .timing(TestCluster.FAST)
+                                .memoryUse(() -> 0));
+        await(
+                "the refusal",
+                () ->
+                        bare.report().work().stream()
+                                .anyMatch(work -> work.health() == Report.Health.REFUSED));
+        tenant.worker("w1", 1);
+        assertThat(output(1)).containsExactly("x");
     }
 }
