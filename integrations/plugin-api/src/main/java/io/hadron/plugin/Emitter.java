@@ -22,4 +22,9 @@ public interface Emitter {
      * sink without an output.
      */
     int maxRecordSize();
+
+    /** True if a source or job writes to an OutTable, which refuses a record without an id. */
+    default boolean needsIds() {
+        return false;
+    }
 }

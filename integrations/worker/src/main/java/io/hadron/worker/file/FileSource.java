@@ -128,7 +128,8 @@ public final class FileSource implements Source {
         try (StoredBytes bytes = new StoredBytes(store, file, 0)) {
             bytes.readNBytes(content, 0, content.length);
         }
-        out.emit(Event.record(file.path().getBytes(UTF_8), content));
+        Event record = Event.record(file.path().getBytes(UTF_8), content);
+        out.emit(out.needsIds() ? record.id(FileSplits.of(file).id()) : record);
         return atEnd;
     }
 
@@ -167,13 +168,14 @@ public final class FileSource implements Source {
                 return from;
             }
         }
+        String idPrefix = out.needsIds() ? FileSplits.of(file).id() + ":" : null;
         do {
             Event record = cursor.next();
             if (record == null) {
                 return null;
             }
             try {
-                out.emit(record);
+                out.emit(idPrefix == null ? record : record.id(idPrefix + cursor.line()));
             } catch (Fatal e) {
                 throw new Fatal(file.path() + ": line " + cursor.line() + ": " + e.getMessage(), e);
             }

@@ -52,7 +52,7 @@ final class BufferedTurn implements Turn {
     public void emit(Event record) {
         watch.requireRunning();
         if (outputs.isEmpty()) {
-            maxRecords = scope.stream(output()).outTable() ? MAX_ID_RECORDS : MAX_RECORDS;
+            maxRecords = needsIds() ? MAX_ID_RECORDS : MAX_RECORDS;
         }
         long size = RecordSize.checked(record, output(), maxRecordSize());
         if (full()) {
@@ -93,6 +93,11 @@ final class BufferedTurn implements Turn {
             maxRecordSize = scope.maxRecordSize(output());
         }
         return maxRecordSize;
+    }
+
+    @Override
+    public boolean needsIds() {
+        return scope.stream(output()).outTable();
     }
 
     @Override

@@ -398,4 +398,17 @@ class SourceTasksTest {
         tenant.worker("w1", 1);
         assertThat(output(1)).containsExactly("x");
     }
+
+    @Test
+    void linesGetIdsForAnOutTable() throws IOException {
+        write("a", "x\nx\n", "2001");
+        tenant.apply("{kind: Stream, metadata: {name: out}, spec: {type: OutTable}}");
+        tenant.apply(
+                "{kind: Connector, metadata: {name: in}, spec: {source: directory, output: out}}");
+        tenant.worker("w1", 1);
+        output(2);
+        assertThat(tenant.records("out"))
+                .extracting(Message::id)
+                .containsExactly("in/a@4-978307200000:1", "in/a@4-978307200000:2");
+    }
 }
