@@ -29,6 +29,7 @@ final class FileCursor implements AutoCloseable {
     private final LineReader lines;
     private final EventSource records;
     private final boolean csv;
+    private final long header;
     private final long firstByte;
     private final int largest;
 
@@ -37,7 +38,8 @@ final class FileCursor implements AutoCloseable {
         this.path = file.path();
         this.context = context;
         this.largest = largest;
-        csv = Format.of(context.config()) == Format.CSV;
+        header = from.header();
+        csv = header > 0;
         firstByte = from.canSeek() && !csv ? from.offset() : 0;
         bytes = new StoredBytes(store, file, firstByte);
         text = firstByte > 0 ? bytes : new TextStream(bytes);
@@ -50,7 +52,7 @@ final class FileCursor implements AutoCloseable {
                                 lines,
                                 largest,
                                 row -> Event.record(key, row),
-                                Math.toIntExact(context.config().number("skipLines", 0)),
+                                Math.toIntExact(header - 1),
                                 this::warn)
                         : EventSource.of(lines, false, line -> Event.record(key, checked(line)));
     }
@@ -82,6 +84,7 @@ final class FileCursor implements AutoCloseable {
     /** True if this cursor is the cheapest way to the position. */
     boolean serves(Position wanted, int largestRecord) {
         return largest == largestRecord
+                && header == wanted.header()
                 && (wanted.canSeek() ? line() == wanted.line() : line() <= wanted.line());
     }
 
@@ -121,7 +124,7 @@ final class FileCursor implements AutoCloseable {
 
     Position position() {
         long before = text instanceof TextStream start ? start.removed() : firstByte;
-        return new Position(line(), csv || before < 0 ? -1 : before + lines.consumed());
+        return new Position(line(), csv || before < 0 ? -1 : before + lines.consumed(), header);
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class FileSource implements Source {
     private final FileStore store;
     private final FileChoice choice;
     private final Format format;
+    private final Position start;
     private final Next atEnd;
     private final long turnNanos;
     private final RestingCursors resting;
@@ -46,6 +47,7 @@ public final class FileSource implements Source {
         this.store = store;
         choice = FileChoice.of(context);
         format = Format.of(context.config());
+        start = Position.start(context.config());
         String after = context.config().text("after", "keep");
         atEnd =
                 switch (after) {
@@ -91,9 +93,9 @@ public final class FileSource implements Source {
             }
             return Next.done();
         }
-        Position from = Position.of(checkpoint);
+        Position from = checkpoint.length == 0 ? start : Position.of(checkpoint);
         try {
-            return format == Format.WHOLE
+            return format == Format.WHOLE && from.line() == 0
                     ? readWhole(file, out)
                     : readLines(split, file, from, out);
         } catch (FileStore.Changed e) {
@@ -188,10 +190,7 @@ public final class FileSource implements Source {
         FileStore.File file = FileSplits.file(split);
         return switch (format) {
             case LINES -> new TextStream(new StoredBytes(store, file, 0));
-            case CSV ->
-                    new RowStream(
-                            new FileCursor(
-                                    context, store, file, new Position(0, -1), LONGEST_JOB_ROW));
+            case CSV -> new RowStream(new FileCursor(context, store, file, start, LONGEST_JOB_ROW));
             case WHOLE -> new StoredBytes(store, file, 0);
         };
     }

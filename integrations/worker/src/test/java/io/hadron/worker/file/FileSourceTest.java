@@ -246,4 +246,16 @@ class FileSourceTest {
         reading.config.put("format", "whole");
         assertThat(reading.open().open(split).readAllBytes()).isEqualTo(packed);
     }
+
+    @Test
+    void aBegunFileKeepsItsFormat() throws Exception {
+        reading.config.putAll(Map.of("format", "csv", "skipLines", "1"));
+        Split split = file("Report\nn\n1\n2\n3\n");
+        byte[] checkpoint = reading.turn(reading.open(), split, START).checkpoint();
+        assertThat(checkpoint).asString(UTF_8).isEqualTo("line 4, CSV from line 2");
+
+        reading.config.putAll(Map.of("format", "whole", "skipLines", "0"));
+        reading.turn(reading.open(), split, checkpoint);
+        assertThat(reading.stored).hasSize(3).endsWith("a={\"n\":\"3\"}");
+    }
 }
