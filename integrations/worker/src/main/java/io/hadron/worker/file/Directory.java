@@ -103,21 +103,29 @@ final class Directory implements FileStore {
             if (!Files.isRegularFile(real)) {
                 throw new Fatal(
                         file.path()
-                                + " is a pipe, socket or device. Remove it, or exclude it with config.match.");
+                                + " is a pipe, socket or device. Remove it, or give it up with hadron connector discard.");
             }
             return unchanged(
                     file, real, FileChannel.open(real, LinkOption.NOFOLLOW_LINKS).position(offset));
         } catch (AccessDeniedException e) {
             throw denied("read", file.path(), e);
         } catch (NoSuchFileException e) {
-            // Its id stays in seen, so ending the task would lose the file if it is only elsewhere.
-            throw new Fatal(
-                    file.path()
-                            + (file.path().contains("\uFFFD")
-                                    ? " has a name that is not UTF-8. Rename it."
-                                    : " was listed, but this worker does not find it. Put it back, or choose the workers that have the folder with spec.workers."),
-                    e);
+            throw new Fatal(file.path() + whyMissing(file), e);
         }
+    }
+
+    private String whyMissing(File file) throws IOException {
+        if (Files.isSymbolicLink(place(file))) {
+            return " is a link to a missing file. Mend or remove it.";
+        }
+        if (file.version().equals(FolderWalk.UNREADABLE)) {
+            throw new Changed(file);
+        }
+        // Its id stays in seen, so ending the task would lose the file if it is only elsewhere.
+        return (file.path().contains("\uFFFD")
+                        ? " has a name that is not UTF-8. Rename it."
+                        : " was listed, but this worker does not find it. Put it back, or choose the workers that have the folder with spec.workers.")
+                + (forJob ? "" : " For a deleted or renamed file, run hadron connector discard.");
     }
 
     /** Checks the version after each read, so that no byte of another version gets out. */

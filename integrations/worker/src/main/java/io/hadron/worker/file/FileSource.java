@@ -117,20 +117,23 @@ public final class FileSource implements Source {
     }
 
     private Next readWhole(FileStore.File file, Emitter out) throws IOException {
-        if (file.size() > out.maxRecordSize()) {
+        byte[] key = file.path().getBytes(UTF_8);
+        int room = out.maxRecordSize() - key.length;
+        // One byte of a file that is too large shows whether it was replaced meanwhile.
+        byte[] content = new byte[file.size() > room ? 1 : (int) file.size()];
+        try (StoredBytes bytes = new StoredBytes(store, file, 0)) {
+            bytes.readNBytes(content, 0, content.length);
+        }
+        if (file.size() > room) {
             throw new Fatal(
                     file.path()
                             + " has "
                             + file.size()
                             + " bytes, and the output takes "
-                            + out.maxRecordSize()
-                            + "; raise the output's maxRecordSize");
+                            + room
+                            + " beside the name; split the file, or raise the output's maxRecordSize (up to 100MiB)");
         }
-        byte[] content = new byte[(int) file.size()];
-        try (StoredBytes bytes = new StoredBytes(store, file, 0)) {
-            bytes.readNBytes(content, 0, content.length);
-        }
-        Event record = Event.record(file.path().getBytes(UTF_8), content);
+        Event record = Event.record(key, content);
         out.emit(out.needsIds() ? record.id(FileSplits.of(file).id()) : record);
         return atEnd;
     }

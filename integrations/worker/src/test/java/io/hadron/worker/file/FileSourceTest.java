@@ -258,4 +258,20 @@ class FileSourceTest {
         reading.turn(reading.open(), split, checkpoint);
         assertThat(reading.stored).hasSize(3).endsWith("a={\"n\":\"3\"}");
     }
+
+    @Test
+    void aRetryEndsTheTaskOfAFileThatWasMended() throws Exception {
+        reading.config.put("format", "whole");
+        Files.createSymbolicLink(in.resolve("b"), in.resolve("nothing"));
+        Split large = file(new byte[1 << 20]);
+        Split link = reading.list().getLast();
+        assertThatThrownBy(() -> reading.read(large))
+                .hasMessageContaining("1048575 beside the name");
+        assertThatThrownBy(() -> reading.read(link)).hasMessageContaining("link to a missing file");
+
+        file("small");
+        Files.delete(in.resolve("b"));
+        assertThat(reading.read(large)).isEmpty();
+        assertThat(reading.read(link)).isEmpty();
+    }
 }
