@@ -1,5 +1,6 @@
 package io.hadron.worker.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -17,11 +18,17 @@ import io.hadron.plugin.FileStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** An open file that yields its lines or rows as records. Not thread-safe. */
 final class FileCursor implements AutoCloseable {
+    /** The first bytes of zip (also Excel), bzip2, xz, 7z, LZ4, Parquet and Avro files. */
+    private static final Pattern CONTAINER =
+            Pattern.compile(
+                    "PK\\x03\\x04|BZh\\d1AY&SY|\\xfd7zXZ|7z\\xbc\\xaf|\\x04\"M\\x18|PAR1\\x15|Obj\\x01");
+
     private final String path;
     private final Context context;
     private final StoredBytes bytes;
@@ -59,6 +66,15 @@ final class FileCursor implements AutoCloseable {
 
     private byte[] checked(byte[] line) {
         if (lines.line() == 1) {
+            String head = new String(line, 0, Math.min(line.length, 16), ISO_8859_1);
+            if (CONTAINER.matcher(head).lookingAt()) {
+                throw new IllegalArgumentException(
+                        "an archive or binary format, not text; unpack it, or use format: whole");
+            }
+            if (head.startsWith("\u00ff\u00fe") || head.startsWith("\u00fe\u00ff")) {
+                throw new IllegalArgumentException(
+                        "it begins like UTF-16, but is cut off or has no line end; save it as UTF-8");
+            }
             LineReader.doubt(line)
                     .ifPresent(doubt -> {
                         throw new IllegalArgumentException(doubt);

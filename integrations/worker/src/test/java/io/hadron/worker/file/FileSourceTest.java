@@ -168,6 +168,8 @@ class FileSourceTest {
     void badContentIsFatalWithItsCause() throws Exception {
         assertFatal("one\n".getBytes(UTF_16LE), "UTF-16 without a byte-order mark");
         assertFatal("one\rtwo\r".getBytes(UTF_8), "carriage return");
+        assertFatal("PK\3\4".getBytes(UTF_8), "format: whole");
+        assertFatal(Arrays.copyOf("one\n".getBytes(UTF_16), 7), "begins like UTF-16");
         assertFatal(Arrays.copyOf(gzip("one\n".getBytes(UTF_8)), 20), "gzip file ends early");
         reading.config.put("format", "csv");
         assertFatal("name\nZoë\n".getBytes(ISO_8859_1), "line 2: not UTF-8");
