@@ -2,6 +2,7 @@ package io.hadron.worker.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.FileStore;
 import java.io.FilterInputStream;
@@ -29,11 +30,13 @@ final class Directory implements FileStore {
     private final String name;
     private final Path root;
     private final boolean forJob;
+    private final Context context;
 
-    Directory(Path allowed, String name, boolean forJob) {
-        this.allowed = allowed;
-        this.name = name;
-        this.forJob = forJob;
+    Directory(Context context) {
+        this.context = context;
+        allowed = context.filesFolder();
+        name = context.config().text("path", ".");
+        forJob = context.isJob();
         root = inside(FileNames.resolve(allowed, name).normalize(), name);
     }
 
@@ -66,9 +69,20 @@ final class Directory implements FileStore {
 
     @Override
     public void list(Consumer<File> found) throws IOException {
-        FolderWalk walk = new FolderWalk(allowed, forJob, found);
+        Glob match = FileChoice.of(context).match();
         try {
             Path real = realRoot();
+            FolderWalk walk =
+                    new FolderWalk(
+                            allowed,
+                            forJob,
+                            file ->
+                                    file.startsWith(real)
+                                            && match.matches(
+                                                    real.toUri()
+                                                            .relativize(file.toUri())
+                                                            .getPath()),
+                            found);
             if (Files.isDirectory(real)) {
                 walk.folder(real, "");
             } else {

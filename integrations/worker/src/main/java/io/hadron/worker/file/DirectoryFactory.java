@@ -13,11 +13,6 @@ public final class DirectoryFactory implements SourceFactory {
 
     @Override
     public Source open(Context context) {
-        return new FileSource(
-                context,
-                new Directory(
-                        context.filesFolder(),
-                        context.config().text("path", "."),
-                        context.isJob()));
+        return new FileSource(context, new Directory(context));
     }
 }

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One listing of a folder. It follows links within the worker's folder. A link that leaves it, and
@@ -29,10 +30,18 @@ final class FolderWalk {
 
     private final Path allowed;
     private final boolean sorted;
+    private final Predicate<Path> readAnyway;
     private final Consumer<FileStore.File> found;
     private final Set<Path> entered = new HashSet<>();
+    private int links;
 
-    FolderWalk(Path allowed, boolean sorted, Consumer<FileStore.File> found) {
+    /** Links to the files that are {@code readAnyway} under their own names are left out. */
+    FolderWalk(
+            Path allowed,
+            boolean sorted,
+            Predicate<Path> readAnyway,
+            Consumer<FileStore.File> found) {
+        this.readAnyway = readAnyway;
         this.allowed = allowed;
         this.sorted = sorted;
         this.found = found;
@@ -74,7 +83,9 @@ final class FolderWalk {
                     Files.readAttributes(
                             entry, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             if (attributes.isRegularFile()) {
-                found.accept(describe(path, attributes));
+                if (links == 0 || !readAnyway.test(entry)) {
+                    found.accept(describe(path, attributes));
+                }
             } else if (attributes.isDirectory()) {
                 if (!path.equals("lost+found")) {
                     folder(entry, path + "/");
@@ -82,7 +93,10 @@ final class FolderWalk {
             } else if (attributes.isSymbolicLink()
                     && Files.exists(entry)
                     && entry.toRealPath().startsWith(allowed)) {
-                entry(entry.toRealPath(), path);
+                Path target = entry.toRealPath();
+                links++;
+                entry(target, path);
+                links--;
             } else {
                 unreadable(entry, path, attributes.lastModifiedTime().toInstant());
             }

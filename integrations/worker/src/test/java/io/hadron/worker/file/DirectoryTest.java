@@ -134,4 +134,15 @@ class DirectoryTest {
         reading.job = true;
         assertThatThrownBy(reading::list).isInstanceOf(Fatal.class);
     }
+
+    @Test
+    void aLinkDoesNotRepeatAFileThatIsReadAnyway() throws Exception {
+        write("day/a.log", Instant.EPOCH);
+        write("..data/b", Instant.EPOCH);
+        Files.createSymbolicLink(in.resolve("latest"), in.resolve("day"));
+        Files.createSymbolicLink(in.resolve("current"), in.resolve("day/a.log"));
+        Files.createSymbolicLink(in.resolve("b"), in.resolve("..data/b"));
+        assertThat(matching("*")).containsExactly("b", "day/a.log");
+        assertThat(matching("current")).containsExactly("current");
+    }
 }
