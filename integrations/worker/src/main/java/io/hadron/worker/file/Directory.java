@@ -105,7 +105,8 @@ final class Directory implements FileStore {
     }
 
     @Override
-    public InputStream open(File file, long offset) throws IOException {
+    public InputStream open(File file, long offset) throws IOException, InterruptedException {
+        context.permit();
         try {
             Path real = inside(place(file).toRealPath(), file.path());
             if (!Files.isReadable(real)) {

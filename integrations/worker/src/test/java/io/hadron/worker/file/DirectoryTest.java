@@ -91,6 +91,7 @@ class DirectoryTest {
         write("a", Instant.EPOCH);
         reading.config.putAll(Map.of("path", "in/a", "after", "delete"));
         assertThat(reading.read(reading.list().getFirst())).containsExactly("a=x");
+        assertThat(reading.permits).isEqualTo(1);
         assertThat(in).isEmptyDirectory();
     }
 

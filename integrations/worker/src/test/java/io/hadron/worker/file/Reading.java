@@ -29,6 +29,7 @@ final class Reading implements Emitter, Settings {
     Start start = Start.FIRST;
     Duration timeout = Duration.ofMinutes(1);
     boolean job;
+    int permits;
     int recordsInTurn = 2;
 
     private final Path files;
@@ -47,6 +48,7 @@ final class Reading implements Emitter, Settings {
                                 switch (method.getName()) {
                                     case "name" -> "inbox";
                                     case "isJob" -> job;
+                                    case "permit" -> permits++;
                                     case "config" -> this;
                                     case "parallel" -> 2;
                                     case "timeout" -> timeout;
