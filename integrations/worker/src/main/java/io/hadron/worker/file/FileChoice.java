@@ -16,6 +16,11 @@ record FileChoice(Glob match, Duration settle, Duration maxAge, Start start) {
      */
     private static final Duration AHEAD = Duration.ofHours(12);
 
+    /**
+     * A file server whose clock is ahead dates the files that are being written in the near future.
+     */
+    private static final Duration SKEW = Duration.ofMinutes(5);
+
     static FileChoice of(Context context) {
         Settings config = context.config();
         return new FileChoice(
@@ -45,6 +50,7 @@ record FileChoice(Glob match, Duration settle, Duration maxAge, Start start) {
         if (maxAge.isPositive() && age.plus(AHEAD).isNegative()) {
             return "dated in the future";
         }
-        return age.abs().compareTo(settle) < 0 ? "still changing" : null;
+        boolean ahead = settle.isPositive() && age.isNegative() && age.plus(SKEW).isPositive();
+        return ahead || age.abs().compareTo(settle) < 0 ? "still changing" : null;
     }
 }

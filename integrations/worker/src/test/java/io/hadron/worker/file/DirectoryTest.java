@@ -146,4 +146,11 @@ class DirectoryTest {
         assertThat(matching("*")).containsExactly("b", "day/a.log");
         assertThat(matching("current")).containsExactly("current");
     }
+
+    @Test
+    void aFileSettlesAlsoIfTheClockOfItsServerIsAhead() throws Exception {
+        reading.config.put("settle", "2s");
+        write("a", Instant.now().plusSeconds(280));
+        assertThat(reading.paths()).isEmpty();
+    }
 }
