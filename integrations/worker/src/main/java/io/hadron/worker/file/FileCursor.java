@@ -134,6 +134,16 @@ final class FileCursor implements AutoCloseable {
         }
     }
 
+    /** True if a new cursor would have to pass over much input to get here. */
+    boolean isCostly() {
+        return !position().canSeek() && lines.consumed() > 1 << 20;
+    }
+
+    /** Closes the file or connection. The next read opens it at the same byte. */
+    void releaseFile() {
+        bytes.close();
+    }
+
     long line() {
         return lines.line();
     }

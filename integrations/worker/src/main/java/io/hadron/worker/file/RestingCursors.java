@@ -1,6 +1,7 @@
 package io.hadron.worker.file;
 
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** Keeps open files between turns, since a compressed file cannot seek. Thread-safe. */
 final class RestingCursors implements AutoCloseable {
     private static final Duration KEPT = Duration.ofMinutes(1);
+
+    /**
+     * A task may wait minutes for its next turn here. Without its cursor it would never reach a far
+     * checkpoint.
+     */
+    private static final Duration COSTLY_KEPT = Duration.ofHours(1);
 
     private record Resting(FileCursor cursor, long sinceNanos) {}
 
@@ -30,16 +37,21 @@ final class RestingCursors implements AutoCloseable {
         if (replaced != null) {
             replaced.cursor().close();
         }
-        closeOld();
+        closeOld(System.nanoTime());
     }
 
-    private void closeOld() {
-        long now = System.nanoTime();
-        while (!oldestFirst.isEmpty()
-                && (oldestFirst.size() > capacity
-                        || now - oldestFirst.firstEntry().getValue().sinceNanos()
-                                > KEPT.toNanos())) {
-            oldestFirst.pollFirstEntry().getValue().cursor().close();
+    synchronized void closeOld(long nowNanos) {
+        for (Iterator<Resting> all = oldestFirst.values().iterator(); all.hasNext(); ) {
+            Resting resting = all.next();
+            FileCursor cursor = resting.cursor();
+            long rested = nowNanos - resting.sinceNanos();
+            if (oldestFirst.size() > capacity
+                    || rested > (cursor.isCostly() ? COSTLY_KEPT : KEPT).toNanos()) {
+                all.remove();
+                cursor.close();
+            } else if (rested > KEPT.toNanos()) {
+                cursor.releaseFile();
+            }
         }
         if (!oldestFirst.isEmpty() && !sweepDue) {
             sweepDue = true;
@@ -49,12 +61,12 @@ final class RestingCursors implements AutoCloseable {
 
     private synchronized void sweep() {
         sweepDue = false;
-        closeOld();
+        closeOld(System.nanoTime());
     }
 
     @Override
     public synchronized void close() {
         capacity = 0;
-        closeOld();
+        closeOld(System.nanoTime());
     }
 }

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.Event;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.FileStore;
 import io.hadron.plugin.Next;
@@ -275,5 +276,34 @@ class FileSourceTest {
         Files.delete(in.resolve("b"));
         assertThat(reading.read(large)).isEmpty();
         assertThat(reading.read(link)).isEmpty();
+    }
+
+    @Test
+    void aCursorFarWithinAPackedFileOutlastsALongWait() throws Exception {
+        FileStore.File file =
+                FileSplits.file(
+                        file(
+                                gzip(
+                                        (("x".repeat(600_000) + "\n").repeat(2) + "end")
+                                                .getBytes(UTF_8))));
+        FileCursor cursor =
+                new FileCursor(
+                        reading.context(),
+                        new Directory(reading.context()),
+                        file,
+                        Position.start(reading),
+                        1 << 20);
+        cursor.skip();
+        cursor.skip();
+        try (RestingCursors resting = new RestingCursors(1)) {
+            resting.put("a", cursor);
+            resting.closeOld(System.nanoTime() + Duration.ofMinutes(10).toNanos());
+            assertThat(resting.take("a")).isSameAs(cursor);
+            assertThat(cursor.next()).extracting(Event::value).isEqualTo("end".getBytes(UTF_8));
+
+            resting.put("a", cursor);
+            resting.closeOld(System.nanoTime() + Duration.ofHours(2).toNanos());
+            assertThat(resting.take("a")).isNull();
+        }
     }
 }
