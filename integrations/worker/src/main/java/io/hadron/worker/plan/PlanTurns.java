@@ -4,6 +4,7 @@ import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.Admin;
+import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.operations.work.CatchUp;
@@ -129,20 +130,30 @@ public final class PlanTurns implements AutoCloseable {
         @Override
         public void list() throws Exception {
             seen.list(source, turn::alive);
+            long end = seenOffsets(StartAt.latest()).committedEnd();
+            // After maxFiles was lowered, a listing of known files notices nothing.
+            if (seen.limit(end) < end) {
+                throw new SeenStream.Full(scope.document().spec().maxFiles());
+            }
         }
 
         @Override
         public SeenStream.Page seen(long from, int maxSplits) {
-            return seen.read(from, maxSplits);
+            long limit = seen.limit(seenOffsets(StartAt.latest()).committedEnd());
+            SeenStream.Page page = seen.read(from, maxSplits);
+            return new SeenStream.Page(
+                    page.splits().stream().filter(listed -> listed.offset() < limit).toList(),
+                    Math.clamp(limit, from, page.next()));
         }
 
         @Override
         public long seenFrom(long offset) {
-            return scope.client()
-                    .admin()
-                    .offsets(seenName, StartAt.offset(offset))
-                    .getFirst()
-                    .records();
+            PartitionOffsets rest = seenOffsets(StartAt.offset(offset));
+            return Math.clamp(seen.limit(rest.committedEnd()) - offset, 0, rest.records());
+        }
+
+        private PartitionOffsets seenOffsets(StartAt start) {
+            return scope.client().admin().offsets(seenName, start).getFirst();
         }
 
         @Override

@@ -91,6 +91,11 @@ final class SeenStream implements AutoCloseable {
         }
     }
 
+    /** The offset from which the splits are beyond the limit, in a stream with this end. */
+    long limit(long end) {
+        return end <= maxIds ? end : end - Math.max(0, count() - 1 - maxIds);
+    }
+
     /** The number of ids that the stream remembers, also those that name no split. */
     private long count() {
         int slash = stream.indexOf('/');

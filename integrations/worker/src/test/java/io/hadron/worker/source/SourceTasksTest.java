@@ -310,18 +310,21 @@ class SourceTasksTest {
 
     @Test
     void aFullSeenParksThePlannerUntilTheLimitIsRaised() {
-        source.files(1_200, 1);
-        apply("source: scripted, config: {poll: 100ms, maxFiles: 999}");
+        source.files(12, 1);
+        apply("source: scripted, config: {poll: 100ms, maxFiles: 9}");
         Worker worker = tenant.worker("w1", 2, source);
         Task planner = parked();
-        assertThat(planner.error()).contains("999", "maxFiles");
-        assertThat(output(1_000)).hasSize(1_000);
+        assertThat(planner.error()).contains("9 files", "maxFiles");
+        await(
+                "the end of all tasks",
+                () -> tenant.client().admin().group(owned(Owned.TASKS)).lag() == 0);
+        assertThat(output(9)).hasSize(9);
         worker.close();
-        apply("source: scripted, config: {poll: 100ms, maxFiles: 1200}");
+        apply("source: scripted, config: {poll: 100ms, maxFiles: 12}");
         retry(planner);
         tenant.worker("w2", 2, source);
         source.awaitListings(2);
-        assertThat(new HashSet<>(output(1_200))).hasSize(1_200);
+        assertThat(new HashSet<>(output(12))).hasSize(12);
     }
 
     @Test
