@@ -23,7 +23,7 @@ import java.util.function.Function;
 public final class PlanTurns implements AutoCloseable {
     private static final long TRIM_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /** Shards go on while the planner is parked, so their turns trim now and then, too. */
+    /** Shards go on if lost leases park the planner, so their turns trim now and then, too. */
     private static final long UNPLANNED_TRIM_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final int MAX_FOLDED = 1_000_000;

@@ -86,6 +86,10 @@ final class Planner {
         } else if (unread > 0 && failure instanceof SeenStream.Full) {
             failure = null; // The listed files go first. A later listing parks the planner.
         }
+        if (failure instanceof Fatal && !shards.running().isEmpty() && hasTasks(tasks)) {
+            // Running shards need the planner, which starts their children and trims their streams.
+            failure = new IllegalStateException(failure.getMessage(), failure);
+        }
 
         int waiting = shards.waiting().size();
         // No pack starts during a listing, and new files would only queue behind a backlog.
@@ -104,6 +108,11 @@ final class Planner {
                         shards.running(),
                         shards.waiting());
         return new Step(after, tasks, delayMs, failure);
+    }
+
+    private boolean hasTasks(List<List<Split>> released) {
+        Load load = world.load();
+        return released.size() + load.open() + load.delayed() > 0;
     }
 
     /** A failed listing does not stop the splits that are listed already. */

@@ -27,6 +27,7 @@ final class Scripted implements SourceFactory, Source {
     final AtomicInteger listings = new AtomicInteger();
     volatile Hook onRead = _ -> {};
     volatile Hook onEnd = _ -> {};
+    volatile Runnable onList = () -> {};
 
     void files(int count, int records) {
         splits.addAll(
@@ -65,6 +66,7 @@ final class Scripted implements SourceFactory, Source {
     @Override
     public void list(Splits found) {
         listings.incrementAndGet();
+        onList.run();
         splits.forEach(found::add);
     }
 

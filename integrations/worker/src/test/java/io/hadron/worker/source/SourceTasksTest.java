@@ -414,4 +414,22 @@ class SourceTasksTest {
                 .extracting(Message::id)
                 .containsExactly("in/a@4-978307200000:1", "in/a@4-978307200000:2");
     }
+
+    @Test
+    void aFatalListingParksThePlannerOnlyAfterTheLastShard() {
+        source.shard("a", 1);
+        source.shard("child", 1, "a");
+        AtomicBoolean within = holdAt("a:0");
+        start("parallel: 2");
+        await("the parent", within::get);
+        source.onList =
+                () -> {
+                    throw new Fatal("no right to list");
+                };
+        source.awaitListings(2);
+        gate.countDown();
+
+        assertThat(output(2)).containsExactly("a:0", "child:0");
+        assertThat(parked().error()).isEqualTo("no right to list");
+    }
 }
