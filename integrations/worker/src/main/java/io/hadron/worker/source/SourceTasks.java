@@ -67,7 +67,10 @@ public final class SourceTasks implements TaskHandler {
     public void failed(Turn turn, Throwable cause) {
         Split culprit = reading.remove(turn.task());
         boolean blames =
-                turn.task().kind().equals(Part.READ) && (culprit != null || cause instanceof Fatal);
+                turn.task().kind().equals(Part.READ)
+                        && (culprit != null
+                                || cause instanceof Fatal
+                                || cause.getCause() instanceof OutOfMemoryError);
         List<Part> parts = blames ? Part.of(turn.task()) : List.of();
         if (parts.size() <= 1) {
             turn.fail(turn.task(), cause);

@@ -57,9 +57,19 @@ final class Attempt {
                         : new Fatal(
                                 "The task has lost its lease ten times in a row. It may crash or freeze its workers: check their logs and their memory.");
         if (failure != null) {
-            recordFailure(failure);
+            recordFailure(withAdvice(failure));
         }
         return committed;
+    }
+
+    private Throwable withAdvice(Throwable failure) {
+        return failure instanceof OutOfMemoryError
+                ? new IllegalStateException(
+                        "The turn does not fit into the memory of worker "
+                                + scope.worker()
+                                + ". Raise its HADRON_HEAP, or lower its --slots.",
+                        failure)
+                : failure;
     }
 
     /**
@@ -127,7 +137,7 @@ final class Attempt {
                 }
                 trouble = reason;
                 pause(reason);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | OutOfMemoryError e) {
                 return e;
             }
         }

@@ -432,4 +432,19 @@ class SourceTasksTest {
         assertThat(output(2)).containsExactly("a:0", "child:0");
         assertThat(parked().error()).isEqualTo("no right to list");
     }
+
+    @Test
+    void aFileThatExceedsTheHeapSaysSoAndHoldsUpNoOther() {
+        source.files(2, 1);
+        source.onRead =
+                record -> {
+                    if (record.equals("f0:0")) {
+                        throw new OutOfMemoryError();
+                    }
+                };
+        start("parallel: 1");
+        assertThat(output(1)).containsExactly("f1:0");
+        assertThat(tenant.records(owned(Owned.TASKS)).stream().map(Task::decode))
+                .anyMatch(task -> task.id().equals("f0") && task.error().contains("HADRON_HEAP"));
+    }
 }
