@@ -29,6 +29,10 @@ final class FileCursor implements AutoCloseable {
             Pattern.compile(
                     "PK\\x03\\x04|BZh\\d1AY&SY|\\xfd7zXZ|7z\\xbc\\xaf|\\x04\"M\\x18|PAR1\\x15|Obj\\x01");
 
+    /** The commit copies a record, and a full heap would end the worker. */
+    static final int LARGEST_IN_HEAP =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 4, 1, Integer.MAX_VALUE);
+
     private final String path;
     private final Context context;
     private final StoredBytes bytes;
@@ -117,11 +121,21 @@ final class FileCursor implements AutoCloseable {
             bytes.throwFailure();
             String advice =
                     e.getCause() instanceof LineReader.TooLongException
-                            ? "; raise the output's maxRecordSize, or split the line"
+                            ? "; split the line, or raise " + nameOfLimit(largest)
                             : "";
-            throw new Fatal(
-                    path + ": " + inDocumentWords(String.valueOf(e.getMessage())) + advice, e);
+            // The status would print a cause, which repeats the text with the flags of pub.
+            Fatal bad =
+                    new Fatal(
+                            path + ": " + inDocumentWords(String.valueOf(e.getMessage())) + advice);
+            bad.addSuppressed(e);
+            throw bad;
         }
+    }
+
+    static String nameOfLimit(int largest) {
+        return largest == LARGEST_IN_HEAP
+                ? "the worker's HADRON_HEAP to five times its size"
+                : "the output's maxRecordSize (up to 100MiB)";
     }
 
     /** Passes over input that an earlier turn has stored. */

@@ -116,9 +116,13 @@ public final class FileSource implements Source {
         }
     }
 
+    private static int largest(Emitter out) {
+        return Math.min(out.maxRecordSize(), FileCursor.LARGEST_IN_HEAP);
+    }
+
     private Next readWhole(FileStore.File file, Emitter out) throws IOException {
         byte[] key = file.path().getBytes(UTF_8);
-        int room = out.maxRecordSize() - key.length;
+        int room = largest(out) - key.length;
         // One byte of a file that is too large shows whether it was replaced meanwhile.
         byte[] content = new byte[file.size() > room ? 1 : (int) file.size()];
         try (StoredBytes bytes = new StoredBytes(store, file, 0)) {
@@ -129,9 +133,10 @@ public final class FileSource implements Source {
                     file.path()
                             + " has "
                             + file.size()
-                            + " bytes, and the output takes "
+                            + " bytes, and a record takes "
                             + room
-                            + " beside the name; split the file, or raise the output's maxRecordSize (up to 100MiB)");
+                            + " beside the name; split the file, or raise "
+                            + FileCursor.nameOfLimit(largest(out)));
         }
         Event record = Event.record(key, content);
         out.emit(out.needsIds() ? record.id(FileSplits.of(file).id()) : record);
@@ -141,11 +146,11 @@ public final class FileSource implements Source {
     private Next readLines(Split split, FileStore.File file, Position from, Emitter out)
             throws IOException {
         FileCursor cursor = resting.take(split.id());
-        if (cursor == null || !cursor.serves(from, out.maxRecordSize())) {
+        if (cursor == null || !cursor.serves(from, largest(out))) {
             if (cursor != null) {
                 cursor.close();
             }
-            cursor = new FileCursor(context, store, file, from, out.maxRecordSize());
+            cursor = new FileCursor(context, store, file, from, largest(out));
         }
         Position reached = null;
         try {

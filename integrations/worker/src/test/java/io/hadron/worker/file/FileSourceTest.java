@@ -306,4 +306,16 @@ class FileSourceTest {
             assertThat(resting.take("a")).isNull();
         }
     }
+
+    @Test
+    void aFileThatWouldFillTheHeapIsNotRead() throws Exception {
+        reading.config.put("format", "whole");
+        reading.maxRecordSize = Integer.MAX_VALUE;
+        try (RandomAccessFile sparse = new RandomAccessFile(in.resolve("a").toFile(), "rw")) {
+            sparse.setLength(Runtime.getRuntime().maxMemory() / 3);
+        }
+        assertThatThrownBy(() -> reading.read(reading.list().getFirst()))
+                .isInstanceOf(Fatal.class)
+                .hasMessageContaining("HADRON_HEAP");
+    }
 }

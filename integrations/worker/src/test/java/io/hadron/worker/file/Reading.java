@@ -30,6 +30,7 @@ final class Reading implements Emitter, Settings {
     Duration timeout = Duration.ofMinutes(1);
     boolean job;
     int permits;
+    int maxRecordSize = 1 << 20;
     int recordsInTurn = 2;
 
     private final Path files;
@@ -115,7 +116,7 @@ final class Reading implements Emitter, Settings {
 
     @Override
     public int maxRecordSize() {
-        return 1 << 20;
+        return maxRecordSize;
     }
 
     @Override
