@@ -106,7 +106,7 @@ public sealed interface Progress {
                     throw new OperationFailure(
                             FailureKind.UNAVAILABLE,
                             stream + " does not answer",
-                            "Check hadron status, and try again.");
+                            "Check hadron cluster status, and try again.");
                 }
                 return sum;
             } catch (HadronException.OutOfRange _) {

@@ -43,7 +43,7 @@ public final class SourceReset {
             throw new OperationFailure(
                     FailureKind.UNAVAILABLE,
                     "cannot tell whether connector " + name + " is paused; nothing was reset",
-                    "Check hadron status, and try again.");
+                    "Check hadron cluster status, and try again.");
         }
         admin.apply(
                 ChangeSet.of("reset", old.yaml(next))

@@ -107,7 +107,8 @@ final class RevisionTable {
         turn.alive();
         if (message == null) {
             throw new IllegalStateException(
-                    stream + " does not deliver the stored revisions. Check hadron status.");
+                    stream
+                            + " does not deliver the stored revisions. Check hadron cluster status.");
         }
         Fields.In in = new Fields.In(message.value());
         return new Chunk(in.number(), in.list(Fields.In::bytes));

@@ -106,7 +106,7 @@ final class SeenStream implements AutoCloseable {
         ObjectDescription.Ids ids = partition.ids();
         if (ids == null || !partition.serving()) {
             throw new IllegalStateException(
-                    "The leader of " + stream + " does not answer. Check hadron status.");
+                    "The leader of " + stream + " does not answer. Check hadron cluster status.");
         }
         return ids.entries();
     }

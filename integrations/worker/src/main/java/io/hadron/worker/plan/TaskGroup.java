@@ -48,7 +48,7 @@ public final class TaskGroup {
         GroupInfo info = admin.group(group);
         if (!info.isComplete()) {
             throw new IllegalStateException(
-                    "The leader of " + stream + " does not answer. Check hadron status.");
+                    "The leader of " + stream + " does not answer. Check hadron cluster status.");
         }
         return info.partitions().getFirst();
     }
