@@ -4,6 +4,8 @@ import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.plugin.Fatal;
 import io.hadron.worker.turn.Turn;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Judges the records of one turn. */
@@ -14,6 +16,7 @@ final class ChangeFilter {
     private final ChangeRule rule;
     private final Rows stored;
     private final Rows changed = new Rows();
+    private final Map<String, Long> leftOut = new TreeMap<>();
     private int room;
     private int records;
     private long bytes;
@@ -56,6 +59,13 @@ final class ChangeFilter {
         ChangeRule.Verdict verdict = rule.judge(last, row);
         if (verdict == ChangeRule.Verdict.CHANGED) {
             turn.emit(copy(message, value));
+        } else if (verdict == ChangeRule.Verdict.STALE) {
+            leftOut.merge("olderRevisions", 1L, Long::sum);
+        } else {
+            leftOut.merge(
+                    rule.lacksWatched(row) ? "withoutWatchedFields" : "unchangedRevisions",
+                    1L,
+                    Long::sum);
         }
         if (verdict != ChangeRule.Verdict.STALE) {
             changed.put(row);
@@ -73,6 +83,11 @@ final class ChangeFilter {
             copy = copy.header(header.key(), header.value());
         }
         return copy;
+    }
+
+    /** The numbers of the records that were not copied, by cause. */
+    Map<String, Long> leftOut() {
+        return leftOut;
     }
 
     Rows changed() {

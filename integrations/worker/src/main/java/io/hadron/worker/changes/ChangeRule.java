@@ -40,6 +40,7 @@ final class ChangeRule {
     private final String revision;
     private final RevisionFormat format;
     private final List<String> watched;
+    private final byte[] withoutWatched;
 
     /** Without names in {@code changed}, each newer revision is a change. */
     ChangeRule(String id, String revision, RevisionFormat format, String changed) {
@@ -52,16 +53,21 @@ final class ChangeRule {
                         .filter(name -> !name.isEmpty())
                         .sorted()
                         .toList();
+        withoutWatched = Rows.row("", watchedOf(JSON.createObjectNode()), "");
+    }
+
+    private String watchedOf(JsonNode record) {
+        StringBuilder fields = new StringBuilder();
+        watched.forEach(name -> canonical(field(record, name), fields.append(name).append('=')));
+        return fields.toString();
     }
 
     byte[] rowOf(byte @Nullable [] value) throws Unreadable {
         JsonNode record;
-        StringBuilder fields = new StringBuilder();
+        String fields;
         try {
             record = JSON.readTree(value == null ? new byte[0] : value);
-            for (String name : watched) {
-                canonical(field(record, name), fields.append(name).append('='));
-            }
+            fields = watchedOf(record);
         } catch (IOException | NumberFormatException | ArithmeticException e) {
             throw new Unreadable("is not JSON");
         }
@@ -74,7 +80,7 @@ final class ChangeRule {
                             + "' that does not fit config.format: "
                             + format.label());
         }
-        return Rows.row(key, fields.toString(), normal);
+        return Rows.row(key, fields, normal);
     }
 
     Verdict judge(byte @Nullable [] last, byte[] row) {
@@ -87,6 +93,11 @@ final class ChangeRule {
         return !watched.isEmpty() && Rows.sameFields(last, row)
                 ? Verdict.UNCHANGED
                 : Verdict.CHANGED;
+    }
+
+    /** True if the record has none of the watched fields, whose names may then be wrong. */
+    boolean lacksWatched(byte[] row) {
+        return !watched.isEmpty() && Rows.sameFields(row, withoutWatched);
     }
 
     private static String scalar(JsonNode record, String name) throws Unreadable {

@@ -160,6 +160,7 @@ public final class ChangesTasks implements TaskHandler {
                                 table.store(from.table(), filter.changed(), turn))
                         .task();
         planner.count(turn, List.of());
+        turn.afterCommit(() -> filter.leftOut().forEach(scope.activity()::count));
         if (stop == null) {
             turn.schedule(next, Duration.ZERO);
         } else {

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -146,8 +147,8 @@ class ChangesTasksTest {
     }
 
     @Test
-    void anIdBeyondTheLimitStopsTheSourceBeforeItsRecord() {
-        publish(0, item(1, 1, 1), item(1, 2, 2), item(2, 1, 1));
+    void recordsThatAreLeftOutAreCountedAndAnIdBeyondTheLimitStopsTheSource() {
+        publish(0, item(1, 1, 1), item(1, 1, 1), item(1, 2, 2), item(2, 1, 1));
         List<String> calls = new ArrayList<>();
         Turn turn =
                 (Turn)
@@ -158,13 +159,15 @@ class ChangesTasksTest {
         ChangeFilter filter =
                 new ChangeFilter(
                         turn,
-                        new ChangeRule("sku", "rev", RevisionFormat.VERSION, ""),
+                        new ChangeRule("sku", "rev", RevisionFormat.VERSION, "prize"),
                         new Rows(),
                         1);
         assertThatThrownBy(() -> tenant.records("raw").forEach(filter::add))
                 .isInstanceOf(Fatal.class)
                 .hasMessageContaining("ids");
-        assertThat(calls).containsExactly("emit", "emit");
+        assertThat(calls).containsExactly("emit");
+        assertThat(filter.leftOut())
+                .isEqualTo(Map.of("olderRevisions", 1L, "withoutWatchedFields", 1L));
         assertThat(filter.changed().size()).isEqualTo(1);
     }
 }
