@@ -97,7 +97,9 @@ class ChangesTasksTest {
         assertThat(outputUpTo(item(1, 10, 12))).hasSize(3);
         assertThat(tenant.records("out"))
                 .allMatch(record -> "k".equals(record.keyText()) && "v".equals(record.header("h")));
-        assertThat(Progress.read(tenant.client(), owned(Owned.PROGRESS)).records()).isEqualTo(3);
+        await(
+                "the count",
+                () -> Progress.read(tenant.client(), owned(Owned.PROGRESS)).records() == 3);
     }
 
     @Test

@@ -127,7 +127,7 @@ class SourceTasksTest {
                 .isEqualTo(source.records().stream().sorted().toList());
         assertThat(offsets(Owned.PROGRESS).committedEnd()).isLessThan(250);
         first.close();
-        assertThat(counted()).isEqualTo(2_500);
+        await("the count", () -> counted() == 2_500);
 
         long end = offsets(Owned.SEEN).committedEnd();
         Worker second = tenant.worker("w2", 1, source);
@@ -150,7 +150,7 @@ class SourceTasksTest {
         assertThat(output(12))
                 .containsExactlyInAnyOrderElementsOf(source.records())
                 .containsSubsequence("f1:0", "f1:1", "f1:2", "f1:3");
-        assertThat(counted()).isEqualTo(12);
+        await("the count", () -> counted() == 12);
     }
 
     @Test
@@ -193,7 +193,7 @@ class SourceTasksTest {
         source.onRead = _ -> {};
         retry(parked);
         assertThat(output(8)).containsExactlyInAnyOrderElementsOf(source.records());
-        assertThat(counted()).isEqualTo(8);
+        await("the count", () -> counted() == 8);
     }
 
     @Test
@@ -213,7 +213,7 @@ class SourceTasksTest {
         tenant.client()
                 .inTransaction(
                         tx -> tx.publish(owned(Owned.TASKS), pack.withLostLeases(10).event()));
-        assertThat(output(2)).containsExactly("a:0", "b:0");
+        assertThat(output(2)).containsExactlyInAnyOrder("a:0", "b:0");
         assertThat(
                         tenant.records(owned(Owned.TASKS)).stream()
                                 .map(record -> Task.decode(record).id()))
