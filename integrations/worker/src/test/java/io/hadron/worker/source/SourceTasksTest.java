@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.client.Message;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.Admin;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.work.Progress;
@@ -446,5 +447,22 @@ class SourceTasksTest {
         assertThat(output(1)).containsExactly("f1:0");
         assertThat(tenant.records(owned(Owned.TASKS)).stream().map(Task::decode))
                 .anyMatch(task -> task.id().equals("f0") && task.error().contains("HADRON_HEAP"));
+    }
+
+    @Test
+    void aPlanWarnsOfRepeatedFilesAndOfALostPause() {
+        apply("source: directory, config: {maxAge: 1d}");
+        assertThat(plan("maxAge: 9d")).contains("beyond the old maxAge").doesNotContain("paused");
+        assertThat(plan("path: other")).contains("also if it was paused");
+    }
+
+    private String plan(String config) {
+        String yaml =
+                "{kind: Connector, metadata: {name: in}, spec: {source: directory, output: out, config: {%s}}}"
+                        .formatted(config);
+        return tenant.client()
+                .admin()
+                .plan(ChangeSet.of("x.yaml", yaml).withNamespace(tenant.name()))
+                .toString();
     }
 }
