@@ -11,4 +11,12 @@ public interface Splits {
      * the last entry, so a long listing is not taken for a hung one.
      */
     default void skip() {}
+
+    /**
+     * False if the connector remembers a split of an earlier listing. Any new split is then younger
+     * than the connector. Ask before the first {@link #add}.
+     */
+    default boolean isFirst() {
+        return true;
+    }
 }

@@ -24,6 +24,11 @@ final class ParentsFirst implements Splits {
     }
 
     @Override
+    public boolean isFirst() {
+        return next.isFirst();
+    }
+
+    @Override
     public void skip() {
         alive.run();
     }
