@@ -1,0 +1,297 @@
+package io.hadron.worker;
+
+import static io.hadron.worker.TestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
+import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
+import io.hadron.client.Publisher;
+import io.hadron.client.StartAt;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.Json;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.connector.ConnectorOperations;
+import io.hadron.operations.connector.ConnectorOrders;
+import io.hadron.operations.finding.Findings;
+import io.hadron.operations.schema.ObjectOperations;
+import io.hadron.operations.schema.Waiting;
+import io.hadron.operations.schema.WantedState;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.work.Documents;
+import io.hadron.operations.work.Report;
+import io.hadron.operations.work.Task;
+import io.hadron.operations.worker.WorkerOperations;
+import io.hadron.plugin.Fatal;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Status, orders and findings, with real workers. */
+class OperatorTest extends WithWorkers {
+    private record Operator(HadronClient client, Duration timeout, ZoneId zone) implements Call {
+        @Override
+        public void say(String text) {}
+    }
+
+    private final Call call = new Operator(tenant.client(), Duration.ofMinutes(1), ZoneOffset.UTC);
+    private final AtomicBoolean broken = new AtomicBoolean(true);
+
+    private ObjectNode status(String name) {
+        return ConnectorOperations.status(call, tenant.document(name));
+    }
+
+    private ObjectNode awaitField(String name, String field, Object value) {
+        AtomicReference<ObjectNode> last = new AtomicReference<>();
+        await(
+                field + " " + value,
+                () ->
+                        last.updateAndGet(_ -> status(name))
+                                .path(field)
+                                .asText()
+                                .equals(value.toString()));
+        return Objects.requireNonNull(last.get());
+    }
+
+    private void awaitFindings(String... kinds) {
+        await(
+                "the findings " + List.of(kinds),
+                () ->
+                        new Findings()
+                                .check(call, tenant.name(), false).json().stream()
+                                        .map(finding -> finding.kind().word())
+                                        .toList()
+                                        .equals(List.of(kinds)));
+    }
+
+    private void drop(String name, String text) throws IOException {
+        Path file = Files.writeString(tenant.files().resolve(name), text);
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(60)));
+        Files.move(file, Files.createDirectories(tenant.files().resolve("in")).resolve(name));
+    }
+
+    @Test
+    void theStatusNamesItsWorkersAndOutlivesThem() {
+        connect("workers: {zone: a}");
+        assertThat(status("c").path("waitsFor").asText())
+                .endsWith("hadron worker run -n " + tenant.name() + " --label zone=a");
+        awaitFindings("halted-connector");
+        connect("");
+        tenant.worker("bare", 1);
+        await(
+                "the refusal",
+                () ->
+                        status("c")
+                                .path("waitsFor")
+                                .asText()
+                                .matches("Worker bare cannot run it: .*script.*"));
+
+        Worker able = worker("able", 2, read -> read.emit("x").done());
+        assertThat(Json.texts(awaitField("c", "records", 1).path("workers")))
+                .containsExactly("able");
+        awaitFindings();
+        able.close(Duration.ofMinutes(1));
+
+        ObjectNode halted = awaitField("c", "state", "HALTED");
+        assertThat(halted.path("records").asInt()).isOne();
+        assertThat(halted.hasNonNull("lastProgress")).isTrue();
+        awaitFindings("halted-connector");
+    }
+
+    @Test
+    void aHungSourceIsNotRunning() {
+        connect("timeout: 1s");
+        worker(
+                "w",
+                2,
+                read -> {
+                    gate.await();
+                    return read.done();
+                });
+        assertThat(awaitField("c", "state", "RETRYING").path("error").asText()).contains("timeout");
+        awaitFindings("failing-connector");
+        gate.countDown();
+        awaitField("c", "state", "RUNNING");
+    }
+
+    @Test
+    void theErrorOfATaskInBackOffIsShownWithoutAWorker() {
+        connect("");
+        submit(
+                Task.of("read", "s7", new byte[0])
+                        .failed("down")
+                        .event()
+                        .deliverAfter(Duration.ofHours(1)));
+        assertThat(status("c").path("error").asText()).isEqualTo("s7: down");
+    }
+
+    @Test
+    void aParkedShardCannotBeDiscardedAndGoesOnFromItsCheckpoint() {
+        connect("");
+        worker(
+                "w",
+                2,
+                read -> {
+                    if (read.position() == 0) {
+                        return read.emit("first").again();
+                    }
+                    if (broken.get()) {
+                        throw new Fatal("gone");
+                    }
+                    return read.emit("second").done();
+                });
+        awaitField("c", "error", "s0: gone");
+        awaitFindings("parked-connector");
+        broken.set(false);
+        assertThat(ConnectorOrders.discard(call, tenant.document("c")).path("retried").asInt())
+                .isOne();
+        awaitOutput("first", "second");
+        awaitField("c", "state", "RUNNING");
+    }
+
+    @Test
+    void aBadFileIsNamedAndDiscardedAndAResetReadsAllAgain() throws IOException {
+        drop("good.csv", "a\n1\n");
+        drop("bad.csv", "a\n\"open\n");
+        tenant.client().admin().createStream(tenant.name() + "/out");
+        tenant.apply(
+                "{kind: Connector, metadata: {name: c}, spec: {source: directory, output: out, config: {path: in, format: csv, poll: 100ms, settle: 0s}}}");
+        tenant.worker("w", 2);
+        awaitParked();
+        assertThat(awaitField("c", "parked", 1).path("error").asText()).contains("bad.csv", "line");
+        awaitField("c", "records", 1);
+
+        ObjectNode after = ConnectorOrders.discard(call, tenant.document("c"));
+        assertThat(after.path("discarded").asInt()).isOne();
+        assertThat(after.path("parked").asInt()).isZero();
+
+        ConnectorOrders.reset(call, tenant.document("c"), StartAt.first());
+        await("the file again", () -> tenant.values("out").size() == 2);
+    }
+
+    @Test
+    void theExampleOfTheGuideObeysEachOrderAndRacingRetriesSendOnce() throws IOException {
+        List<String> posted = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext(
+                "/events",
+                exchange -> {
+                    try (exchange) {
+                        boolean refuses = broken.get();
+                        if (!refuses) {
+                            posted.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+                        }
+                        exchange.sendResponseHeaders(refuses ? 400 : 204, -1);
+                    }
+                });
+        server.start();
+        try {
+            Files.writeString(tenant.secrets().resolve("crm-token"), "Bearer example\n");
+            drop("a.txt", "line\n".repeat(20));
+            tenant.apply(
+                    Files.readString(Path.of("../../docs/guide/connectors.md"))
+                            .split("```(yaml)?", 3)[1]
+                            .replace("8080", Integer.toString(server.getAddress().getPort())));
+            steer(tenant.document("hook"), posted);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private void steer(Document hook, List<String> posted) {
+        assertThat(ConnectorOrders.toAll(call, tenant.name(), ConnectorOrders::pause).json())
+                .extracting(row -> row.path("state").asText())
+                .containsExactly("PAUSED", "PAUSED");
+        tenant.worker("w", 2);
+        ConnectorOrders.resume(call, tenant.document("inbox"));
+        assertThat(awaitField("hook", "lag", 20).path("parked").asInt()).isZero();
+        ConnectorOrders.resume(call, hook);
+        awaitField("hook", "parked", 20);
+
+        assertThat(ConnectorOrders.retry(call, hook).path("retried").asInt())
+                .as("a retry ends although its records are parked again")
+                .isEqualTo(20);
+        awaitField("hook", "parked", 20);
+        List<String> places =
+                ConnectorOperations.parked(call, hook.ref(), 100).json().stream()
+                        .map(row -> row.path("id").asText())
+                        .toList();
+
+        broken.set(false);
+        Deadline deadline = Deadline.after(call.timeout());
+        var racing =
+                Stream.generate(() -> deadline.begin(() -> ConnectorOrders.retry(call, hook)))
+                        .limit(3)
+                        .toList();
+        assertThat(racing.stream().mapToInt(retry -> retry.get().path("retried").asInt()).sum())
+                .isEqualTo(20);
+        awaitField("hook", "lag", 0);
+        assertThat(posted).hasSize(20).containsExactlyInAnyOrderElementsOf(places);
+        assertThat(tenant.values("lines")).hasSize(20);
+
+        ConnectorOrders.reset(call, hook, StartAt.first());
+        await("all records again", () -> posted.size() >= 40);
+    }
+
+    @Test
+    void silenceMeansDeathAndARestartedWorkerIsListedOnce() {
+        long now = System.currentTimeMillis();
+        try (Publisher reports = tenant.client().publisher(Documents.reports(tenant.name()))) {
+            reports.publish(report("gone", "1").timestamp(now - 11_000));
+            for (String process : List.of("again:2", "again:3", "twins:4", "twins:5", "twins:4")) {
+                // Ahead of time, so that a slow machine cannot make them dead.
+                reports.publish(
+                        report(process.substring(0, 5), process.substring(6))
+                                .timestamp(now + 50_000));
+            }
+        }
+        assertThat(WorkerOperations.list(call, tenant.name(), Duration.ofMinutes(10)))
+                .extracting(row -> row.path("instance").asText() + " " + row.path("state").asText())
+                .containsExactly("3 ALIVE", "1 DEAD", "4 ALIVE", "5 ALIVE");
+        assertThat(WorkerOperations.list(call, tenant.name(), Duration.ZERO)).hasSize(3);
+        awaitFindings("worker-down");
+    }
+
+    private static Event report(String name, String instance) {
+        return new Report(name, instance, Report.State.ALIVE, Map.of(), 1, 0, 1, List.of()).event();
+    }
+
+    @Test
+    void aJobWithoutWorkersIsAFindingAndAWaitEndsWithTheJob() throws Exception {
+        drop("a.txt", "a b\n");
+        tenant.apply(
+                "{kind: Job, metadata: {name: j}, spec: {run: wordcount, source: directory, config: {path: in}}}");
+        tenant.apply(
+                "{kind: Job, metadata: {name: bad}, spec: {run: wordcount, source: directory, config: {path: missing}}}");
+        awaitFindings("halted-job", "halted-job");
+        tenant.worker("w", 2);
+        ObjectNames names = new ObjectNames(tenant::name, null);
+        Waiting done = new Waiting(call, WantedState.DONE);
+        done.await(names, "Job/j", _ -> {});
+        assertThat(
+                        ObjectOperations.describe(call, names.parse("Job/j"))
+                                .at("/status/state")
+                                .asText())
+                .isEqualTo("DONE");
+        assertThatThrownBy(() -> done.await(names, "Job/bad", _ -> {}))
+                .hasMessageContaining("has failed");
+        awaitFindings();
+    }
+}
