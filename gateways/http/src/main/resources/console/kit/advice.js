@@ -4,9 +4,11 @@ const ROUTE = /\b(?:GET|PUT|POST|DELETE) \/api\/v1\/(\w+)(?:[^\s)]*[^\s).,;])?/g
 const PAGES = new Map(Object.entries({
   apply: 'Documents',
   cluster: 'Nodes',
+  connectors: 'Connectors',
   dlq: 'Dead letters',
   findings: 'Overview',
   groups: 'Groups',
+  jobs: 'Jobs',
   nodes: 'Nodes',
   objects: 'Documents',
   pipelines: 'Pipelines',
@@ -16,6 +18,7 @@ const PAGES = new Map(Object.entries({
   topics: 'Topics',
   transactions: 'Transactions',
   users: 'Access',
+  workers: 'Workers',
 }));
 
 // Recovery, security and the feature level have no button.

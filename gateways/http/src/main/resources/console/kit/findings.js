@@ -20,6 +20,13 @@ const LISTS = new Map([
   ['dead-letters', '/dlq'],
   ['parked-stage', '/pipelines'],
   ['no-worker', '/pipelines'],
+  ['worker-down', '/workers'],
+  ['low-memory', '/workers'],
+  ['halted-job', '/jobs'],
+  ['halted-connector', '/connectors'],
+  ['parked-connector', '/connectors'],
+  ['failing-connector', '/connectors'],
+  ['skipped-records', '/connectors'],
   ['old-transaction', '/transactions'],
 ]);
 

@@ -6,12 +6,12 @@ import { html } from './html.js';
 import { fullName } from './lists.js';
 import { Card } from './page.js';
 import { useLoad } from './poll.js';
-import { need } from './rights.js';
+import { needToChange } from './rights.js';
 import { go } from './router.js';
 import { Text } from './text.js';
 
 /**
- * Shows the document of a stream or a group, with the ways to edit and delete it.
+ * Shows the document of an object, with the ways to edit and delete it.
  * @param {{kind: string, namespace: string, name: string, loss: string, onDeleted: () => void}} props
  */
 export function ObjectDocument({ kind, namespace, name, loss, onDeleted }) {
@@ -21,7 +21,7 @@ export function ObjectDocument({ kind, namespace, name, loss, onDeleted }) {
     const route = path`/objects/${kind}/${namespace}/${name}`;
     return (await request('GET', route, { query: { o: 'yaml' }, signal })).text();
   }, [object]);
-  const needs = [need('manage', target)];
+  const needs = [needToChange(kind, target)];
   const actions = html`
     ${yaml.data && html`<${CopyButton} text=${yaml.data} label="Copy the document" />`}
     <${GuardedButton} small icon="pencil" needs=${needs} onClick=${() => go('/documents', { object })}>Edit<//>

@@ -7,6 +7,7 @@ import { session } from './session.js';
 /** @typedef {{cluster: string, allow: Rule[]}} Rights */
 
 const LEVELS = ['cluster: none', 'cluster: view', 'cluster: operate', 'cluster: admin'];
+const CHANGING = ['manage', 'connectors', 'jobs', 'accounts', 'plugins'];
 const SYSTEM = '_hadron';
 const CLUSTER_STREAMS = ['_hadron/events', '_hadron/metrics'];
 
@@ -19,6 +20,18 @@ export function need(right, target = '') {
   const reserved = right === 'manage' && target.startsWith(`${SYSTEM}/`);
   return reserved ? need('cluster: admin') : [{ right, target }];
 }
+
+/**
+ * Returns the right that changes objects of a kind.
+ * @param {string} kind
+ * @param {string} target
+ */
+export function needToChange(kind, target) {
+  const own = `${kind.toLowerCase()}s`;
+  return need(CHANGING.includes(own) ? own : 'manage', target);
+}
+
+export const needToApply = () => CHANGING.flatMap((right) => need(right));
 
 /** @param {Need[]} needs */
 export const either = (...needs) => needs.flat();

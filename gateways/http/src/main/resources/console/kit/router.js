@@ -4,7 +4,7 @@ import { Store, useStore } from './store.js';
 
 /** @import { Query } from './query.js' */
 
-const LISTS = new Map([['Stream', 'streams'], ['Group', 'groups'], ['Pipeline', 'pipelines']]);
+const LISTS = new Map(['Stream', 'Group', 'Pipeline', 'Connector', 'Job'].map((kind) => [kind, `${kind.toLowerCase()}s`]));
 
 export const address = new Store(readAddress());
 addEventListener('hashchange', () => address.set(readAddress()));
@@ -78,6 +78,7 @@ export function objectHref(kind, name, query) {
   switch (kind) {
     case 'Cluster': return href('/nodes', query);
     case 'Node': return href('/nodes', { node: name, ...query });
+    case 'Worker': return href('/workers', { worker: name, ...query });
     case 'Transaction': return href('/transactions', { id: name, ...query });
     case 'Namespace': return href('/streams', { ns: name, ...query });
     default: return href('/documents', { object: `${kind}/${name}`, ...query });

@@ -4,7 +4,7 @@ import { ApiError, send } from '../../kit/api.js';
 import { sentence } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Notes } from '../../kit/notes.js';
-import { need } from '../../kit/rights.js';
+import { need, needToApply, needToChange } from '../../kit/rights.js';
 import { setParams } from '../../kit/router.js';
 import { Notice } from '../../kit/state.js';
 import { obstacles, realChanges, summaryOf } from './plan.js';
@@ -67,7 +67,7 @@ export function Apply({ draft, plan, onApplied }) {
 
   return html`
     <${Action} small label="Apply" icon="check" kind="primary" title="Apply the plan?" ...${call} run=${apply}
-      needs=${[need('manage')]} unavailable=${whyNotApply(plan)}
+      needs=${[needToApply()]} unavailable=${whyNotApply(plan)}
       typeName=${losses.map(({ kind, object }) => object.slice(kind.length + 1)).join(' ')}
       done=${(/** @type {Plan} */ result) => `Applied: ${summaryOf(result)}`} onDone=${onApplied}>
       <p><b>${plan && summaryOf(plan)}.</b> Either all changes take effect, or none.</p>
@@ -82,6 +82,9 @@ const LOSSES = {
   Stream: 'All its records are deleted.',
   Group: 'Its position, and its unfinished and delayed messages, are dropped.',
   Pipeline: 'Its open instances and its history are dropped.',
+  Connector: 'Its position and its parked work are dropped.',
+  Job: 'Its tasks are interrupted, and its results are deleted.',
+  Plugin: 'All its versions are deleted.',
   Issuer: 'Its tokens and sessions stop working.',
 };
 
@@ -91,7 +94,7 @@ export function Delete({ object }) {
   const name = parts.join('/');
   return html`
     <${Action} small label="Delete" icon="trash-2" kind="ghost" title="Delete ${object}?" typeName=${name}
-      needs=${[parts.length > 1 ? need('manage', name) : need('cluster: admin')]}
+      needs=${[parts.length > 1 ? needToChange(kind, name) : need('cluster: admin')]}
       request=${{ method: 'POST', path: '/delete', query: { object, allowDataLoss: true } }}
       command=${['delete', object, '--allow-data-loss']}
       done=${() => `Deleted ${object}`} onDone=${() => setParams({ object: null })}>

@@ -22,6 +22,27 @@ spec:
     - {name: charge, timeout: 30s}
     - {name: ship, after: [reserve, charge]}
 `,
+  Connector: (namespace) => `${TEMPLATES.Stream(namespace)}---
+kind: Connector
+metadata: {namespace: ${namespace}, name: example-inbox}
+spec:
+  source: directory
+  config: {path: in, match: "*.txt"}
+  output: example
+`,
+  Account: (namespace) => `kind: Account
+metadata: {namespace: ${namespace}, name: example}
+spec:
+  endpoint: http://127.0.0.1:8080
+  secrets: {authorization: example-token}
+`,
+  Job: (namespace) => `kind: Job
+metadata: {namespace: ${namespace}, name: example}
+spec:
+  run: wordcount
+  source: directory
+  config: {path: books}
+`,
   Namespace: () => `kind: Namespace
 metadata: {name: example}
 `,

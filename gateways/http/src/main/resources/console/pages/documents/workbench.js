@@ -7,7 +7,7 @@ import { plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { MOD, useKey } from '../../kit/keys.js';
 import { Card } from '../../kit/page.js';
-import { missingRight, need } from '../../kit/rights.js';
+import { missingRight, needToApply } from '../../kit/rights.js';
 import { useNamespace } from '../../kit/router.js';
 import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
@@ -53,7 +53,7 @@ export function Workbench({ source, title, original, object }) {
   const [answer, setAnswer] = useState(/** @type {Answer} */ ({}));
   const area = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
   const plan = answer.draft === draft ? answer.plan : undefined;
-  const needs = [need('manage')];
+  const needs = [needToApply()];
   const blank = text.trim() ? '' : 'Write a document first.';
 
   /** @param {string} edited */

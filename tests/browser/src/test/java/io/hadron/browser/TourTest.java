@@ -32,6 +32,11 @@ class TourTest extends BrowserTest {
                     "/pipelines?ns=tour",
                     "/pipelines/tour/fulfil",
                     "/pipelines/tour/fulfil/0/6",
+                    "/connectors?ns=tour",
+                    "/connectors/tour-idle/inbox",
+                    "/jobs?ns=tour",
+                    "/jobs/tour-idle/words",
+                    "/workers?ns=tour",
                     "/transactions",
                     "/nodes?node=1",
                     "/documents?object=Pipeline/tour/fulfil",
@@ -42,6 +47,16 @@ class TourTest extends BrowserTest {
     @BeforeAll
     static void openShop() throws Exception {
         shop = ShopScene.start(node().builder(), "tour");
+        node().apply(
+"""
+{kind: Namespace, metadata: {name: tour-idle}}
+---
+{kind: Stream, metadata: {namespace: tour-idle, name: lines}}
+---
+{kind: Connector, metadata: {namespace: tour-idle, name: inbox}, spec: {source: directory, config: {path: in}, output: lines}}
+---
+{kind: Job, metadata: {namespace: tour-idle, name: words}, spec: {run: wordcount, source: directory, config: {path: in}}}
+""");
     }
 
     @Test

@@ -1,0 +1,95 @@
+import { Empty } from '../../kit/empty.js';
+import { bytes, duration, plural } from '../../kit/format.js';
+import { html } from '../../kit/html.js';
+import { countColumn, fullName, NameLink } from '../../kit/lists.js';
+import { Drawer } from '../../kit/overlay.js';
+import { Facts, Page, Section } from '../../kit/page.js';
+import { usePoll } from '../../kit/poll.js';
+import { hrefWith, objectHref, useNamespace, useParam } from '../../kit/router.js';
+import { commandLine } from '../../kit/shell.js';
+import { Table } from '../../kit/table.js';
+import { Text } from '../../kit/text.js';
+import { Time } from '../../kit/time.js';
+import { badge, stateColumn, textCell } from './parts.js';
+
+/**
+ * @import { Column } from '../../kit/table.js'
+ * @typedef {{namespace: string, name: string, state: string, instance: string, labels: Record<string, string>,
+ *   slots: number, running: number, draining: boolean, stopped: boolean, startedAt: string, silentMs: number,
+ *   work: {kind: string, name: string, state: string, running: number, error: string | null}[]}} Worker
+ * @typedef {{namespace: string, name: string, form: string, sha256: string | null, size: number, types: string[],
+ *   versions: unknown[]}} Plugin
+ */
+
+/** @param {Worker} worker */
+const stateOf = ({ state, stopped, draining }) => badge({ state: (stopped && 'STOPPED') || (draining && 'DRAINING') || state });
+
+/** @param {Worker} worker */
+const labelsOf = ({ labels }) => textCell(Object.entries(labels).map((label) => label.join('=')).join(', '));
+
+/** @param {Plugin} plugin */
+const documentOf = (plugin) => objectHref('Plugin', fullName(plugin));
+
+/** @type {Column<Worker>[]} */
+const WORKERS = [
+  { title: 'Worker', sort: fullName,
+    cell: (row) => html`<${NameLink} of=${row} href=${hrefWith({ worker: fullName(row) })} />` },
+  { ...stateColumn(), cell: stateOf },
+  { title: 'Labels', optional: true, cell: labelsOf },
+  { title: 'Slots in use', width: 112, numeric: true, cell: (row) => `${row.running} / ${row.slots}` },
+  { title: 'Last report', width: 120, numeric: true, cell: (row) => `${duration(row.silentMs)} ago` },
+];
+
+/** @type {Column<Plugin>[]} */
+const PLUGINS = [
+  { title: 'Plugin', cell: (row) => html`<${NameLink} of=${row} href=${documentOf(row)} />` },
+  { title: 'SHA-256', width: 128, mono: true, cell: (row) => row.sha256?.slice(0, 12) },
+  { title: 'Offers', optional: true, cell: (row) => textCell(row.types.join(', ') || row.form) },
+  { ...countColumn('Versions', (row) => row.versions.length), width: 112 },
+  { title: 'Size', width: 120, numeric: true, cell: (row) => bytes(row.size) },
+];
+
+/** @param {Worker} worker */
+function details(worker) {
+  return html`
+    <${Facts} items=${[
+      ['State', stateOf(worker)],
+      ['Slots in use', `${worker.running} of ${worker.slots}`],
+      ['Labels', labelsOf(worker) || 'none'],
+      ['Started', html`<${Time} value=${worker.startedAt} />`],
+    ]} />
+    ${worker.work.map((work) => html`
+      <div class="stack tight">
+        <div class="row">
+          <a class="grow" href=${objectHref(work.kind, `${worker.namespace}/${work.name}`)}>${work.kind} ${work.name}</a>
+          ${work.running > 0 && html`<span class="muted">${plural(work.running, 'task')}</span>`}
+          ${badge(work)}
+        </div>
+        ${work.error && html`<p class="muted"><${Text} multiline value=${work.error} /></p>`}
+      </div>`)}`;
+}
+
+export default function Workers() {
+  const namespace = useNamespace();
+  const [chosen, choose] = useParam('worker');
+  /** @type {import('../../kit/poll.js').Loaded<Worker[]>} */
+  const workers = usePoll('/workers', { namespace, since: '2m' });
+  const plugins = usePoll('/plugins', { namespace }, { everyMs: 10_000 });
+  const shown = workers.data?.filter((worker) => fullName(worker) === chosen) ?? [];
+  const scope = namespace && ['-n', namespace];
+  return html`
+    <${Page} title="Workers" subtitle="The processes that run connectors and jobs">
+      <${Table} label="Workers" columns=${WORKERS} rows=${workers.data} error=${workers.error}
+        rowKey=${(/** @type {Worker} */ row) => row.instance} selected=${shown[0]?.instance}
+        onOpen=${(/** @type {Worker} */ row) => choose(fullName(row))}
+        empty=${html`<${Empty} icon="cpu" text="No worker has reported in the last two minutes."
+          command=${commandLine(['worker', 'run', scope, '--files', 'DIR'])} />`} />
+      <${Section} title="Plugins">
+        <${Table} label="Plugins" columns=${PLUGINS} rows=${plugins.data} error=${plugins.error} rowKey=${fullName}
+          href=${documentOf}
+          empty=${html`<${Empty} text="No plugin yet. Workers with --allow-pushed run pushed jars and programs."
+            command=${commandLine(['plugin', 'push', scope, 'NAME', 'FILE'])} />`} />
+      <//>
+      ${shown.length > 0 && html`<${Drawer} title=${textCell(chosen)} onClose=${() => choose('')}>${shown.map(details)}<//>`}
+    <//>`;
+}
