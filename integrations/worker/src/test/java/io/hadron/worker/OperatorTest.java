@@ -10,6 +10,7 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.StartAt;
+import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.Json;
@@ -140,6 +141,16 @@ class OperatorTest extends WithWorkers {
                         .event()
                         .deliverAfter(Duration.ofHours(1)));
         assertThat(status("c").path("error").asText()).isEqualTo("s7: down");
+    }
+
+    @Test
+    void aVeryLargeParkedRecordIsCountedButNotKept() {
+        connect("");
+        try (Publisher parked =
+                tenant.client().publisher(tenant.document("c").owned(Owned.PARKED))) {
+            parked.publish(Task.of("read", "large", new byte[9 << 20]).event());
+        }
+        assertThat(awaitField("c", "parked", 1).path("tasks")).isEmpty();
     }
 
     @Test

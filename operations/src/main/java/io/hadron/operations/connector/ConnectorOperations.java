@@ -49,7 +49,12 @@ public final class ConnectorOperations {
     }
 
     public static ObjectNode describe(Call call, ObjectRef ref) {
-        return status(call, find(call, ref));
+        try {
+            return status(call, find(call, ref));
+        } catch (HadronException.NotFound replaced) {
+            // A reset has given it new streams meanwhile.
+            return status(call, find(call, ref));
+        }
     }
 
     public static ObjectNode status(Call call, Document connector) {

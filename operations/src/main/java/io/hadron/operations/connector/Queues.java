@@ -166,6 +166,14 @@ record Queues(Call call, Document connector) {
                 }
                 each.accept(message);
             }
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.BATCH_TOO_LARGE) {
+                throw e;
+            }
+            call.say(
+                    "The list ends at a very large record. Read all: hadron peek "
+                            + connector.owned(Owned.PARKED)
+                            + " --from first");
         }
     }
 

@@ -92,7 +92,9 @@ record TaskRow(String id, Phase phase, String worker, String checkpoint, String 
 
     /** Returns the error, with the task's name unless the error has it. */
     String namedError() {
-        return error.contains(id) || id.equals(Queues.PLANNER) ? error : id + ": " + error;
+        // The id of a file ends with its version.
+        String name = id.replaceFirst("@[^@]*$", "");
+        return error.contains(name) || id.equals(Queues.PLANNER) ? error : name + ": " + error;
     }
 
     ObjectNode json() {

@@ -1,8 +1,8 @@
 package io.hadron.operations.finding;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
@@ -11,7 +11,6 @@ import io.hadron.operations.finding.Finding.Kind;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobStatus;
 import io.hadron.operations.worker.WorkerOperations;
-import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,15 +61,11 @@ final class WorkFindings {
         return found;
     }
 
+    /** A search without a kind is filtered. A refusal for each poll would fill the audit trail. */
     private static List<ObjectNode> visibleWorkers(Call call, String namespace) {
-        try {
-            return WorkerOperations.list(call, namespace, DEAD_SHOWN);
-        } catch (HadronException e) {
-            if (e.code() != ErrorCode.FORBIDDEN) {
-                throw e;
-            }
-            return List.of();
-        }
+        return call.admin().get("", namespace, Owned.REPORTS).isEmpty()
+                ? List.of()
+                : WorkerOperations.list(call, namespace, DEAD_SHOWN);
     }
 
     static List<Finding> ofConnectors(Call call, String namespace) {

@@ -3,6 +3,7 @@ package io.hadron.operations.work;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
+import io.hadron.client.ReadMemory;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.operations.Deadline;
@@ -17,6 +18,22 @@ import org.jspecify.annotations.Nullable;
 public final class OwnedReader implements AutoCloseable {
     /** Up to this distance, reading on is cheaper than opening another reader. */
     private static final int NEAR = 200;
+
+    /** A status may be read inside a node, and parked records have up to 100 MiB. */
+    private static final class SmallBatches implements ReadMemory {
+        @Override
+        public int largestBatch() {
+            return 8 << 20;
+        }
+
+        @Override
+        public boolean tryTake(long bytes) {
+            return true;
+        }
+
+        @Override
+        public void give(long bytes) {}
+    }
 
     private final HadronClient client;
     private final String stream;
@@ -34,6 +51,7 @@ public final class OwnedReader implements AutoCloseable {
         return client.reader(stream)
                 .from(start)
                 .bufferBytes(128 << 10)
+                .memory(new SmallBatches())
                 .skipUndecided((_, _) -> {})
                 .open();
     }
