@@ -24,7 +24,8 @@ export function ObjectDocument({ kind, namespace, name, loss, onDeleted }) {
   const needs = [needToChange(kind, target)];
   const actions = html`
     ${yaml.data && html`<${CopyButton} text=${yaml.data} label="Copy the document" />`}
-    <${GuardedButton} small icon="pencil" needs=${needs} onClick=${() => go('/documents', { object })}>Edit<//>
+    <${GuardedButton} small icon="pencil" needs=${needs} unavailable=${kind === 'Job' && 'A job cannot be changed.'}
+      onClick=${() => go('/documents', { object })}>Edit<//>
     <${Action} small label="Delete" icon="trash-2" title="Delete ${object}?" needs=${needs} typeName=${target}
       request=${{ method: 'POST', path: '/delete', query: { object, allowDataLoss: true } }}
       command=${['delete', object, '--allow-data-loss']} done=${() => `Deleted ${object}`} onDone=${onDeleted}>

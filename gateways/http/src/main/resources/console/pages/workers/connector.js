@@ -70,14 +70,14 @@ function Details({ source, records, lag, parked, skipped, throttledMs, lastProgr
   return html`
     <${Figures}>
       <${Figure} label="Records" value=${count(records)}
-        hint=${lastProgress ? html`the last <${Ago} value=${lastProgress} />` : 'moved'} />
+        hint=${lastProgress ? html`latest <${Ago} value=${lastProgress} />` : 'moved'} />
       <${Figure} label="Lag" value=${count(lag)} hint="unfinished ${source ? 'tasks and files' : 'records'}" />
       <${Figure} label="Parked" value=${count(parked)} tone=${parked ? 'warning' : undefined} hint="for an operator" />
       <${Figure} label="Throttled" value=${duration(throttledMs)} hint="by rate limits" />
     <//>
-    ${facts.length > 0 && html`<${Card}><${Facts} items=${facts} /><//>`}
     ${tasks.length > 0 && html`
-      <${Table} label="Tasks" columns=${TASKS} rows=${tasks} rowKey=${(/** @type {Task} */ task) => task.id} />`}`;
+      <${Table} label="Tasks" columns=${TASKS} rows=${tasks} rowKey=${(/** @type {Task} */ task) => task.id} />`}
+    ${facts.length > 0 && html`<${Card} title="Reported"><${Facts} items=${facts} /><//>`}`;
 }
 
 /** @param {{connector: Connector}} props */

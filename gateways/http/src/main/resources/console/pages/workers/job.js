@@ -5,7 +5,7 @@ import { bytes, count, duration, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { fullName } from '../../kit/lists.js';
 import { ObjectDocument } from '../../kit/object-document.js';
-import { Card, Figure, Figures, Page } from '../../kit/page.js';
+import { Figure, Figures, Page, Section } from '../../kit/page.js';
 import { useLoad, usePoll } from '../../kit/poll.js';
 import { need } from '../../kit/rights.js';
 import { go } from '../../kit/router.js';
@@ -73,7 +73,7 @@ function Result({ job }) {
   const loaded = useLoad(
     async (signal) => (fits ? (await request('GET', `/jobs/${target}/result`, { signal })).text() : ''), [job.id]);
   return html`
-    <${Card} title="Result">
+    <${Section} title="Result">
       ${fits
         ? html`<${Await} of=${loaded}>${() => html`<${ValueView} value=${loaded.data} name=${job.name} />`}<//>`
         : html`<${Empty} text="It has ${bytes(job.resultBytes)}." command="hadron job result ${target} > result" />`}

@@ -11,7 +11,8 @@ import { WorkList } from './parts.js';
 /** @type {import('../../kit/table.js').Column<import('./job.js').Job>[]} */
 const COLUMNS = [
   { title: 'Code', width: 144, optional: true, cell: (job) => job.run.split('@')[0] },
-  { title: 'Tasks done', width: 136, numeric: true, cell: ({ tasks }) => `${count(tasks.done)} / ${count(tasks.total)}` },
+  { title: 'Tasks done', width: 136, numeric: true,
+    cell: ({ tasks }) => `${count(tasks.done)} / ${count(tasks.total)}` },
   { title: 'Created', width: 112, optional: true, sort: (job) => job.id,
     cell: (job) => html`<${Ago} value=${job.createdAt} />` },
 ];
@@ -22,7 +23,7 @@ const EMPTY = {
   command: 'hadron job submit words --run wordcount --path books',
 };
 
-const INPUTS = [{ value: 'path', label: 'Each file' }, { value: 'stream', label: 'Each record' }];
+const INPUTS = [{ value: 'path', label: 'A task for each file' }, { value: 'stream', label: 'For each record' }];
 
 function Submit() {
   const [name, setName] = useState('');
@@ -43,9 +44,11 @@ function Submit() {
       <${Field} label="Name" hint="In ${namespace}, or NAMESPACE/NAME">
         <input required value=${name} onInput=${onValue(setName)} />
       <//>
-      <${Field} label="Code" hint="wordcount, or a plugin"><input required value=${run} onInput=${onValue(setRun)} /><//>
-      <div class="row"><${Segments} label="One task for" value=${over} options=${INPUTS} onChange=${setOver} /></div>
-      <${Field} label=${over === 'path' ? 'Folder' : 'Stream'} hint=${over === 'path' && 'Below --files of the workers'}>
+      <${Field} label="Code" hint="wordcount, or a plugin">
+        <input required value=${run} onInput=${onValue(setRun)} />
+      <//>
+      <div class="row"><${Segments} label="Input" value=${over} options=${INPUTS} onChange=${setOver} /></div>
+      <${Field} label=${over === 'path' ? 'Folder' : 'Stream'} hint=${over === 'path' && 'Below --files'}>
         <input required value=${input} onInput=${onValue(setInput)} />
       <//>
       <${Field} label="Settings" hint="KEY=VALUE, one on each line">

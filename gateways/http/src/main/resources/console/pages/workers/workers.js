@@ -22,7 +22,8 @@ import { badge, stateColumn, textCell } from './parts.js';
  */
 
 /** @param {Worker} worker */
-const stateOf = ({ state, stopped, draining }) => badge({ state: (stopped && 'STOPPED') || (draining && 'DRAINING') || state });
+const stateOf = ({ state, stopped, draining }) =>
+  badge({ state: (stopped && 'STOPPED') || (draining && 'DRAINING') || state });
 
 /** @param {Worker} worker */
 const labelsOf = ({ labels }) => textCell(Object.entries(labels).map((label) => label.join('=')).join(', '));
@@ -58,10 +59,12 @@ function details(worker) {
       ['Labels', labelsOf(worker) || 'none'],
       ['Started', html`<${Time} value=${worker.startedAt} />`],
     ]} />
+    ${worker.work.length > 0 && html`<h3>On this worker</h3>`}
     ${worker.work.map((work) => html`
       <div class="stack tight">
         <div class="row">
-          <a class="grow" href=${objectHref(work.kind, `${worker.namespace}/${work.name}`)}>${work.kind} ${work.name}</a>
+          <a class="grow"
+            href=${objectHref(work.kind, `${worker.namespace}/${work.name}`)}>${work.kind} ${work.name}</a>
           ${work.running > 0 && html`<span class="muted">${plural(work.running, 'task')}</span>`}
           ${badge(work)}
         </div>
@@ -90,6 +93,7 @@ export default function Workers() {
           empty=${html`<${Empty} text="No plugin yet. Workers with --allow-pushed run pushed jars and programs."
             command=${commandLine(['plugin', 'push', scope, 'NAME', 'FILE'])} />`} />
       <//>
-      ${shown.length > 0 && html`<${Drawer} title=${textCell(chosen)} onClose=${() => choose('')}>${shown.map(details)}<//>`}
+      ${shown.length > 0 && html`
+        <${Drawer} title=${textCell(chosen)} onClose=${() => choose('')}>${shown.map(details)}<//>`}
     <//>`;
 }

@@ -107,7 +107,16 @@ class DocumentsPageTest extends ActionPageTest {
     @Test
     void offersExamplesThatCanBeApplied() {
         open("/documents");
-        for (String kind : List.of("Stream", "Group", "Pipeline", "Namespace", "Role")) {
+        for (String kind :
+                List.of(
+                        "Stream",
+                        "Group",
+                        "Pipeline",
+                        "Connector",
+                        "Account",
+                        "Job",
+                        "Namespace",
+                        "Role")) {
             byRole(AriaRole.COMBOBOX, "Example").selectOption(kind);
             assertThat(editor()).hasValue(Pattern.compile("kind: " + kind));
             editor().press("Control+Enter");

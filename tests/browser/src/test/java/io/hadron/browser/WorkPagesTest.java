@@ -57,6 +57,7 @@ class WorkPagesTest extends ActionPageTest {
         action("Discard").click();
         confirmByTyping("mill/inbox");
         assertThat(action("Retry")).hasCount(0);
+        allowStatus(503); // a poll may come before the new streams have leaders
         action("Reset").click();
         confirmByTyping("mill/inbox");
         assertThat(action("Retry")).isVisible();
