@@ -20,6 +20,7 @@ final class Shapes {
             Set.of(
                     "headers",
                     "labels",
+                    "counters",
                     "properties",
                     "spec",
                     "status",

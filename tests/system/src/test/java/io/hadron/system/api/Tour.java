@@ -140,7 +140,7 @@ final class Tour implements AutoCloseable {
                         + "\ncommand: "
                         + run.out().replaceAll("\\s+", " ")
                         + run.err();
-        if (answer.has("error")) {
+        if (answer.path("error").isObject()) {
             return run.code() != 0 && run.err().contains(answer.at("/error/code").asText())
                     ? ""
                     : both;
@@ -215,7 +215,9 @@ final class Tour implements AutoCloseable {
                         .orElseThrow();
         String route = step.method() + " " + path.getKey();
         visited.add(route);
-        Shapes.add(schemas.withObjectProperty(answer.has("error") ? "error" : route), answer);
+        Shapes.add(
+                schemas.withObjectProperty(answer.path("error").isObject() ? "error" : route),
+                answer);
         if (path.getValue().path(method).at("/requestBody/content").has("application/json")) {
             Shapes.add(schemas.withObjectProperty(route + " body"), Json.parse(step.marked('<')));
         }
