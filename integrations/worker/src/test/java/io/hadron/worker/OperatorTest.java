@@ -28,6 +28,7 @@ import io.hadron.operations.work.Task;
 import io.hadron.operations.worker.WorkerOperations;
 import io.hadron.plugin.Fatal;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,7 +201,8 @@ class OperatorTest extends WithWorkers {
     @Test
     void theExampleOfTheGuideObeysEachOrderAndRacingRetriesSendOnce() throws IOException {
         List<String> posted = new CopyOnWriteArrayList<>();
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
                 "/events",
                 exchange -> {
