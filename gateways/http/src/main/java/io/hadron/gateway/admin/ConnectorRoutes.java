@@ -96,7 +96,9 @@ final class ConnectorRoutes {
                 Route.post(CONNECTOR + "/" + verb, summary + " a connector.")
                         .command("connector " + verb)
                         .handle(request -> toOne(request, order, memory)),
-                Route.post("/connectors/" + verb, summary + " all connectors of a namespace.")
+                Route.post(
+                                "/connectors/" + verb + "-all",
+                                summary + " all connectors of a namespace.")
                         .command("connector " + verb)
                         .params(WHOLE_NAMESPACE)
                         .handle(request -> {
