@@ -170,7 +170,7 @@ class FindingsTest {
                                 .check(new Caller(broken, Duration.ZERO, ZoneOffset.UTC), "")
                                 .json())
                 .extracting(Finding::kind)
-                .hasSize(6)
+                .hasSize(9)
                 .containsOnly(Kind.CANNOT_CHECK);
     }
 
