@@ -54,6 +54,7 @@ class KinesisTest {
 
     private static void await(Callable<Boolean> condition) {
         Awaitility.await()
+                .dontCatchUncaughtExceptions()
                 .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(20))
                 .until(condition);

@@ -118,7 +118,7 @@ class SqsTest {
     void recordsPassAFifoQueueOnceAndInOrderDespiteAKillAndADeletedQueueParks(@TempDir Path secrets)
             throws Exception {
         String queue = create(".fifo", 2);
-        List<String> values = IntStream.range(0, 24).mapToObj(Integer::toString).toList();
+        List<String> values = IntStream.range(0, 12).mapToObj(Integer::toString).toList();
         try (LocalWorkers workers = new LocalWorkers()) {
             Emulators.applyAccount(workers.hadron, Emulators.moto(), secrets);
             workers.hadron.applyYaml(

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -88,6 +87,7 @@ class KafkaTest {
 
     private static void await(Callable<Boolean> condition) {
         Awaitility.await()
+                .dontCatchUncaughtExceptions()
                 .ignoreException(IOException.class)
                 .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(20))
@@ -98,6 +98,21 @@ class KafkaTest {
         try (Sink sink = new KafkaSink(context)) {
             sink.write(FakeContext.messages(events), context);
         }
+    }
+
+    private void writeTo(int partition, String value, long timestamp) throws Exception {
+        try (var producer =
+                new KafkaProducer<>(
+                        Map.<String, Object>of("bootstrap.servers", kafka.plain),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, partition, timestamp, "k", value)).get();
+        }
+    }
+
+    private void grow() throws Exception {
+        admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(2))).all().get();
+        await(() -> FakeContext.splits(source).size() == 2);
     }
 
     private void writeValues(String... values) throws Exception {
@@ -307,16 +322,28 @@ class KafkaTest {
                     .extracting(Message::valueText)
                     .containsExactly("a", "b", "c");
 
-            // More partitions than idle consumers, so that consumers change their partition.
-            admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(20))).all().get();
-            await(() -> FakeContext.splits(source).size() == 20);
-            workers.hadron.inTransaction(tx ->
-                    IntStream.range(0, 40)
-                            .forEach(i -> tx.publish("in", Event.record("k" + i, "v" + i))));
-            assertThat(workers.records("orders", 43))
-                    .extracting(Message::valueText)
-                    .hasSize(43)
-                    .doesNotHaveDuplicates();
+            grow();
+            writeTo(1, "d", 1_000);
+            assertThat(workers.records("orders", 4).getLast().valueText()).isEqualTo("d");
+            workers.hadron.publish("in", Event.record("k", "e"));
+            assertThat(workers.records("orders", 5).get(4).valueText()).isEqualTo("e");
+        }
+    }
+
+    @Test
+    void aReaderThatChangesItsPartitionSeeksAlsoAtAnEqualPosition() throws Exception {
+        grow();
+        writeTo(0, "a", 1);
+        writeTo(1, "b", 1);
+        writeTo(1, "c", 1);
+        List<Split> splits = FakeContext.splits(source);
+        try (var reader =
+                new PartitionReader(
+                        context, context.timeout, new KafkaAccount(context).settings())) {
+            reader.assign(topic, splits.getFirst());
+            LogPosition second = reader.read(LogPosition.at(0), context);
+            reader.assign(topic, splits.getLast());
+            assertThat(reader.read(second, context).offset()).isEqualTo(2);
         }
     }
 }

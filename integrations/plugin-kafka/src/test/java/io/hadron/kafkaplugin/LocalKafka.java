@@ -32,6 +32,9 @@ final class LocalKafka implements AutoCloseable {
             controller.listener.names=CONTROLLER
             listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL
             auto.create.topics.enable=false
+            broker.heartbeat.interval.ms=200
+            broker.session.timeout.ms=600000
+            log.index.size.max.bytes=65536
             controlled.shutdown.enable=false
             log.cleaner.dedupe.buffer.size=2097152
             log.retention.ms=-1
