@@ -14,6 +14,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Writes records with their keys, headers and timestamps, and waits for all replicas in sync. */
@@ -68,15 +69,26 @@ final class KafkaSink implements Sink {
                             message.value());
             message.headers().forEach(header -> record.headers().add(header.key(), header.value()));
             Future<RecordMetadata> receipt = producer.send(record);
-            if (receipt.isDone()) {
-                // Without a broker, each further record would wait as long as this one.
-                receipt.get();
-            }
             receipts.add(receipt);
+            if (receipt.state() == Future.State.FAILED) {
+                // Without a broker, each further record would wait as long as this one.
+                break;
+            }
         }
         producer.flush();
+        ExecutionException failure = null;
         for (Future<RecordMetadata> receipt : receipts) {
-            receipt.get();
+            try {
+                receipt.get();
+            } catch (ExecutionException e) {
+                // The neighbours of an invalid record fail too, but without the broker's reason.
+                if (failure == null || !(failure.getCause() instanceof ApiException)) {
+                    failure = e;
+                }
+            }
+        }
+        if (failure != null) {
+            throw failure;
         }
         return receipts.size();
     }

@@ -72,14 +72,15 @@ class KafkaTest {
 
     @BeforeEach
     void create() throws Exception {
+        create("message.timestamp.after.max.ms", "" + Long.MAX_VALUE);
+    }
+
+    private void create(String setting, String value) throws Exception {
         Uuid id =
                 admin.createTopics(
                                 List.of(
                                         new NewTopic(topic, 1, (short) 1)
-                                                .configs(
-                                                        Map.of(
-                                                                "message.timestamp.after.max.ms",
-                                                                "" + Long.MAX_VALUE))))
+                                                .configs(Map.of(setting, value))))
                         .topicId(topic)
                         .get();
         await(() -> FakeContext.splits(source).getFirst().id().equals(topic + "-0@" + id));
@@ -345,5 +346,14 @@ class KafkaTest {
             reader.assign(topic, splits.getLast());
             assertThat(reader.read(second, context).offset()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void aRecordWithoutAKeyForACompactedTopicParksAlsoBehindValidOnes() throws Exception {
+        admin.deleteTopics(List.of(topic)).all().get();
+        create("cleanup.policy", "compact");
+        assertThatThrownBy(() -> write(Event.record("k", "a"), Event.record(null, "b")))
+                .isExactlyInstanceOf(Fatal.class)
+                .hasMessageContaining("keys");
     }
 }
