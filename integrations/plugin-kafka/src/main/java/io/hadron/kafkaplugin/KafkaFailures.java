@@ -13,6 +13,8 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedCompressionTypeException;
+import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Sorts the failures of Kafka's clients. Unknown ones are retried, since a retry loses nothing. */
@@ -36,7 +38,7 @@ final class KafkaFailures {
                         // A rotation changes the broker and the files one after another.
                         case AuthenticationException _ ->
                                 new IOException(
-                                        "Signing in to Kafka has failed. Check the Account's secrets and security.protocol.",
+                                        "Signing in to Kafka has failed. Check the Account's secrets, sasl.mechanism and security.protocol.",
                                         cause);
                         case AuthorizationException _ ->
                                 new Unusable(
@@ -65,13 +67,36 @@ final class KafkaFailures {
                                             + ". Create it, or correct config.topic.";
                             yield writing ? new Unusable(text) : new IOException(text);
                         }
-                        case InvalidTopicException _, UnsupportedVersionException _ ->
+                        case UnsupportedCompressionTypeException _ ->
+                                new Unusable(
+                                        "The brokers refuse the codec for "
+                                                + subject
+                                                + ". Change the Account's compression.type, and retry the connector.",
+                                        cause);
+                        case UnsatisfiedLinkError _, ExceptionInInitializerError _ ->
+                                new IOException(
+                                        "The worker cannot load a codec for "
+                                                + subject
+                                                + ". If its temporary folder is full or noexec, restart it with HADRON_JVM_OPTS=-Djava.io.tmpdir=DIR.",
+                                        cause);
+                        // The client takes the first bytes of any answer for its length.
+                        case OutOfMemoryError _ ->
+                                new IOException(
+                                        "An answer for "
+                                                + subject
+                                                + " does not fit into memory. Check that the Account's security.protocol fits the port, or raise HADRON_HEAP.",
+                                        cause);
+                        case InvalidTopicException _,
+                                UnsupportedVersionException _,
+                                UnsupportedForMessageFormatException _ ->
                                 new Unusable(
                                         "The brokers cannot serve "
                                                 + subject
                                                 + ". Use an ordinary topic of Kafka 2.8 or newer.",
                                         cause);
-                        case InvalidConfigurationException _ ->
+                        // Its subclasses are answers of brokers.
+                        case InvalidConfigurationException e
+                                when e.getClass() == InvalidConfigurationException.class ->
                                 new Unusable(
                                         "Kafka's client refuses the Account. Give certificates as PEM and the key as PKCS #8, and retry the connector.",
                                         cause);

@@ -7,13 +7,16 @@ import io.hadron.launch.LocalPorts;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Unusable;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,5 +86,20 @@ class KafkaAccountTest {
                 .forEach((cause, sort) ->
                         assertThat(KafkaFailures.ofWrite("t", new ExecutionException(cause)))
                                 .isExactlyInstanceOf(sort));
+    }
+
+    @Test
+    void eachErrorThatKafkaCallsRetriableIsRetriedAndNoAnswerBlamesTheCertificates() {
+        for (Errors error : EnumSet.complementOf(EnumSet.of(Errors.NONE, Errors.INVALID_CONFIG))) {
+            Exception sorted = KafkaFailures.ofRead("t", error.exception());
+            assertThat(sorted).as(error.name()).hasMessageNotContaining("PEM");
+            if (error.exception() instanceof RetriableException) {
+                assertThat(sorted).as(error.name()).isInstanceOf(IOException.class);
+            }
+        }
+        assertThat(KafkaFailures.ofWrite("t", Errors.UNSUPPORTED_COMPRESSION_TYPE.exception()))
+                .isInstanceOf(Unusable.class);
+        assertThat(KafkaFailures.ofRead("t", new ExecutionException(new UnsatisfiedLinkError())))
+                .hasMessageContaining("noexec");
     }
 }
