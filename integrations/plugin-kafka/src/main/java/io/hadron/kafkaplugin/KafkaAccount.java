@@ -2,6 +2,8 @@ package io.hadron.kafkaplugin;
 
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Unusable;
+import java.security.Provider;
+import java.security.Security;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.security.scram.internals.ScramSaslClientProvider;
 
 /** Turns an Account into the settings of Kafka's clients. */
 final class KafkaAccount {
@@ -151,6 +154,7 @@ final class KafkaAccount {
             }
         });
         if (sasl) {
+            useOwnScram();
             String module =
                     "PLAIN".equals(fixed.get(MECHANISM))
                             ? "plain.PlainLoginModule"
@@ -166,6 +170,18 @@ final class KafkaAccount {
                             + ";");
         }
         return all;
+    }
+
+    /**
+     * Kafka registers SCRAM once in a process. After a push, that entry belongs to a version whose
+     * jar is closed.
+     */
+    private static synchronized void useOwnScram() {
+        Provider present = Security.getProvider("SASL/SCRAM Client Provider");
+        if (present != null && !(present instanceof ScramSaslClientProvider)) {
+            Security.removeProvider(present.getName());
+            ScramSaslClientProvider.initialize();
+        }
     }
 
     private String quoted(String secret) {

@@ -7,6 +7,8 @@ import io.hadron.launch.LocalPorts;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Unusable;
 import java.io.IOException;
+import java.security.Provider;
+import java.security.Security;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +19,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.scram.internals.ScramSaslClientProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,5 +104,16 @@ class KafkaAccountTest {
                 .isInstanceOf(Unusable.class);
         assertThat(KafkaFailures.ofRead("t", new ExecutionException(new UnsatisfiedLinkError())))
                 .hasMessageContaining("noexec");
+    }
+
+    @Test
+    void scramOfAnEarlierVersionIsReplaced() {
+        ScramSaslClientProvider.initialize();
+        String name = Security.getProviders("SaslClientFactory.SCRAM-SHA-512")[0].getName();
+        Security.removeProvider(name);
+        Security.addProvider(new Provider(name, "1", "of another class loader") {});
+        context.secrets.putAll(Map.of("username", "u", "password", "p"));
+        var _ = new KafkaAccount(context);
+        assertThat(Security.getProvider(name)).isInstanceOf(ScramSaslClientProvider.class);
     }
 }
