@@ -49,6 +49,8 @@ final class PartitionReader implements AutoCloseable {
         settings.put("isolation.level", "read_committed");
         settings.put("auto.offset.reset", "none");
         settings.put("allow.auto.create.topics", false);
+        // A poll unpacks its records at once, whatever their size.
+        settings.put("max.poll.records", 10);
         // A waiting fetch holds up the next request on its connection.
         settings.put("fetch.max.wait.ms", 20);
         consumer =
