@@ -26,12 +26,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads each partition as a task. A split's id is {@code TOPIC-PARTITION@TOPIC_ID}, since a topic
- * that is made anew repeats its offsets.
+ * that is made anew repeats its offsets. Its data is the partition, followed by {@code " new"} if
+ * it has appeared after the start.
  */
 final class KafkaSource implements Source {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSource.class);
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final int SPARE_READERS = 16;
+    private static final String NEW = " new";
 
     private final Context context;
     private final String topic;
@@ -55,11 +57,15 @@ final class KafkaSource implements Source {
     public void list(Splits found) throws Exception {
         try {
             TopicDescription now = describe();
+            boolean started =
+                    context.start().kind() != Start.Kind.FIRST
+                            && !startsLater()
+                            && !found.isFirst();
             for (int i = 0; i < now.partitions().size(); i++) {
                 found.add(
                         new Split(
                                 topic + "-" + i + "@" + now.topicId(),
-                                Integer.toString(i),
+                                i + (started ? NEW : ""),
                                 Split.ENDLESS,
                                 List.of()));
             }
@@ -93,9 +99,10 @@ final class KafkaSource implements Source {
 
     /** The start is a turn of its own, so that a failing first read cannot move it. */
     private Next begin(Split split, PartitionReader reader) throws InterruptedException {
-        Start start = context.start();
-        if (start.kind() == Start.Kind.TIME && start.time().isAfter(Instant.now())) {
-            context.report("The connector starts at " + start.time() + ".");
+        // Producers choose the timestamps, so a search could skip new records.
+        Start start = split.data().endsWith(NEW) ? Start.FIRST : context.start();
+        if (startsLater()) {
+            context.report("The connector starts at " + context.start().time() + ".");
             return Next.again(new byte[0], IDLE);
         }
         long offset = reader.find(start);
@@ -103,6 +110,11 @@ final class KafkaSource implements Source {
             context.report("Reading " + split.id() + " began at offset " + offset + ".");
         }
         return Next.again(LogPosition.at(offset).checkpoint());
+    }
+
+    private boolean startsLater() {
+        Start start = context.start();
+        return start.kind() == Start.Kind.TIME && start.time().isAfter(Instant.now());
     }
 
     private Next advance(Split split, PartitionReader reader, LogPosition from, Emitter out)

@@ -61,7 +61,7 @@ final class PartitionReader implements AutoCloseable {
     void assign(String topic, Split split) {
         if (!split.id().equals(splitId)) {
             splitId = split.id();
-            partition = new TopicPartition(topic, Integer.parseInt(split.data()));
+            partition = new TopicPartition(topic, Integer.parseInt(split.data().split(" ")[0]));
             resting = null;
             consumer.unsubscribe();
             consumer.assign(List.of(partition));

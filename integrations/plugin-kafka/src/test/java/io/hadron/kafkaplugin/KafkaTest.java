@@ -292,22 +292,24 @@ class KafkaTest {
         String documents =
                 LocalWorkers.example("source: kafka")
                         .replaceFirst("endpoint: .*", "endpoint: " + kafka.sasl)
-                        .replace("topic: orders", "poll: 200ms, topic: " + topic);
+                        .replace("topic: orders", "start: latest, poll: 200ms, topic: " + topic);
         assertThat(documents).contains(kafka.sasl);
         try (LocalWorkers workers = new LocalWorkers()) {
             workers.hadron.applyYaml(documents);
-            writeValues("a", "b");
+            writeTo(0, "old", 1_000);
+            writeTo(0, "a", workers.document("from-kafka").createdMs());
+            writeValues("b");
             workers.start("w1", secrets);
             workers.records("orders", 2);
             workers.kill();
             writeValues("lost", "c");
             admin.deleteRecords(
-                            Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(3)))
+                            Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(4)))
                     .all()
                     .get();
             workers.start("w2", secrets);
             Task parked = workers.parked("from-kafka");
-            assertThat(parked.error()).contains("offsets 2 to 2", "onLoss");
+            assertThat(parked.error()).contains("offsets 3 to 3", "onLoss");
 
             workers.kill();
             workers.hadron.applyYaml(documents.replace("poll:", "onLoss: continue, poll:"));
