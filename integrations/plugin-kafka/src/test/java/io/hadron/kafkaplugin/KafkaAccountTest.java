@@ -3,6 +3,7 @@ package io.hadron.kafkaplugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.ddl.KafkaAccounts;
 import io.hadron.launch.LocalPorts;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Unusable;
@@ -115,5 +116,12 @@ class KafkaAccountTest {
         context.secrets.putAll(Map.of("username", "u", "password", "p"));
         var _ = new KafkaAccount(context);
         assertThat(Security.getProvider(name)).isInstanceOf(ScramSaslClientProvider.class);
+    }
+
+    @Test
+    void applyKnowsTheSameSettings() {
+        context.account.put("config.acks", "0");
+        assertThatThrownBy(() -> new KafkaAccount(context))
+                .hasMessageEndingWith("only " + String.join(", ", KafkaAccounts.SETTINGS) + ".");
     }
 }

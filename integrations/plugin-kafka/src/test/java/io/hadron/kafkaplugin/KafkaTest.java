@@ -15,6 +15,7 @@ import io.hadron.plugin.Split;
 import io.hadron.plugin.Start;
 import io.hadron.plugin.Unusable;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.testkit.LocalHadron;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -357,5 +358,21 @@ class KafkaTest {
         assertThatThrownBy(() -> write(Event.record("k", "a"), Event.record(null, "b")))
                 .isExactlyInstanceOf(Fatal.class)
                 .hasMessageContaining("keys");
+    }
+
+    @Test
+    void applyRefusesOtherSettingsWhicheverDocumentComesLast() {
+        String account = "kind: Account\nmetadata: {name: a}\nspec:\n  config:\n    linger.ms: 1\n";
+        String connector =
+                "{kind: Stream, metadata: {name: in}}\n---\n{kind: Connector, metadata: {name: c}, spec: {sink: kafka, account: a, input: in, config: {topic: t}}}";
+        String refusal = ": Account/default/a: config.linger.ms is not allowed";
+        try (LocalHadron hadron = LocalHadron.start()) {
+            hadron.applyYaml(account);
+            assertThatThrownBy(() -> hadron.applyYaml(connector))
+                    .hasMessageContaining(":3" + refusal);
+            hadron.applyYaml(account.replace("linger.ms", "client.rack") + "---\n" + connector);
+            assertThatThrownBy(() -> hadron.applyYaml(account))
+                    .hasMessageContaining(":5" + refusal);
+        }
     }
 }

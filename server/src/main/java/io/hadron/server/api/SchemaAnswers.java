@@ -24,6 +24,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.ddl.DdlRenderer;
 import io.hadron.ddl.DdlResult;
+import io.hadron.ddl.KafkaAccounts;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ChangeRequest;
 import io.hadron.proto.wire.ChangeResponse;
@@ -97,6 +98,7 @@ final class SchemaAnswers {
     private List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
         List<Problem> problems = new ArrayList<>(sizes.problems(view, documents));
         problems.addAll(SystemDocuments.problems(view, documents));
+        problems.addAll(KafkaAccounts.problems(view, documents));
         return problems;
     }
 
