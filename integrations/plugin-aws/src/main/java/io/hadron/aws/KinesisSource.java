@@ -23,10 +23,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.kinesis.model.DescribeStreamSummaryResponse;
 import software.amazon.awssdk.services.kinesis.model.GetRecordsResponse;
 import software.amazon.awssdk.services.kinesis.model.Shard;
 import software.amazon.awssdk.services.kinesis.model.StreamDescriptionSummary;
 import software.amazon.awssdk.services.kinesis.model.StreamStatus;
+import software.amazon.awssdk.utils.DateUtils;
 
 /**
  * Reads each shard as a task, after its parents. A split's id is {@code SHARD@CREATED}, since a
@@ -47,8 +49,13 @@ final class KinesisSource implements Source {
     /** The time in which a reader that starts at the oldest record must get ahead of the expiry. */
     private static final Duration HEAD_START = Duration.ofMinutes(5);
 
+    /** The time {@code asked} is the worker's; {@code answered} is the service's. */
     private record Description(
-            StreamStatus status, Instant created, Duration retention, Instant asked) {
+            StreamStatus status,
+            Instant created,
+            Duration retention,
+            Instant asked,
+            Instant answered) {
         String splitId(String shard) {
             return shard + "@" + created.getEpochSecond();
         }
@@ -83,7 +90,7 @@ final class KinesisSource implements Source {
                             .toList();
             boolean beginsAtStart =
                     start.kind() != Start.Kind.FIRST && Collections.disjoint(listed, parents);
-            Instant owed = beginsAtStart ? start.time() : now.asked();
+            Instant owed = beginsAtStart ? start.time() : now.answered();
             found.add(
                     new Split(
                             now.splitId(shard.shardId()),
@@ -114,7 +121,7 @@ final class KinesisSource implements Source {
         ShardPosition at = position(split, checkpoint, now);
         Optional<GetRecordsResponse> page = stream.resume(at);
         if (page.isPresent()) {
-            return emit(page.get(), at, out);
+            return emit(page.get(), at, now, out);
         }
         if (!at.iterator().isEmpty()) {
             // The iterator has expired, or its stream is gone.
@@ -127,12 +134,12 @@ final class KinesisSource implements Source {
             lose("The shard " + split.id() + " is gone, and was not read to its end.");
             return Next.done();
         }
-        return emit(stream.read(iterator.get(), at.limit()), at, out);
+        return emit(stream.read(iterator.get(), at.limit()), at, now, out);
     }
 
-    /** Kinesis passes over expired records without an error, so only the time shows a loss. */
+    /** Kinesis passes over expired records without an error, so only its clock shows a loss. */
     private ShardPosition position(Split split, byte[] checkpoint, Description now) {
-        Instant expiry = clock.instant().minus(now.retention());
+        Instant expiry = now.answered().plus(DESCRIPTION_AGE).minus(now.retention());
         Instant safe = expiry.plus(HEAD_START);
         ShardPosition at =
                 checkpoint.length > 0
@@ -155,7 +162,7 @@ final class KinesisSource implements Source {
         return at.notBefore(safe);
     }
 
-    private Next emit(GetRecordsResponse page, ShardPosition from, Emitter out) {
+    private Next emit(GetRecordsResponse page, ShardPosition from, Description now, Emitter out) {
         ShardPosition at = from;
         int finished = 0;
         boolean emitted = false;
@@ -185,7 +192,7 @@ final class KinesisSource implements Source {
         }
         long behindMs = Objects.requireNonNullElse(page.millisBehindLatest(), 0L);
         if (finished == 0) {
-            at = at.notBefore(clock.instant().minusMillis(behindMs));
+            at = at.notBefore(now.answered().minusMillis(behindMs));
         }
         return Next.again(
                 at.asking(2 * at.limit(), page.nextShardIterator()).checkpoint(),
@@ -211,13 +218,18 @@ final class KinesisSource implements Source {
     }
 
     private Description describe() throws IOException, InterruptedException {
-        StreamDescriptionSummary summary = stream.describe();
+        DescribeStreamSummaryResponse answer = stream.describe();
+        StreamDescriptionSummary summary = answer.streamDescriptionSummary();
         Description now =
                 new Description(
                         summary.streamStatus(),
                         summary.streamCreationTimestamp(),
                         Duration.ofHours(summary.retentionPeriodHours()),
-                        clock.instant());
+                        clock.instant(),
+                        answer.sdkHttpResponse()
+                                .firstMatchingHeader("Date")
+                                .map(DateUtils::parseRfc1123Date)
+                                .orElseGet(clock::instant));
         described = now;
         return now;
     }

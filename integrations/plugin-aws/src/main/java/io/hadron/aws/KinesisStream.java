@@ -14,13 +14,13 @@ import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
+import software.amazon.awssdk.services.kinesis.model.DescribeStreamSummaryResponse;
 import software.amazon.awssdk.services.kinesis.model.GetRecordsResponse;
 import software.amazon.awssdk.services.kinesis.model.GetShardIteratorRequest;
 import software.amazon.awssdk.services.kinesis.model.ListShardsRequest;
 import software.amazon.awssdk.services.kinesis.model.ListShardsResponse;
 import software.amazon.awssdk.services.kinesis.model.Shard;
 import software.amazon.awssdk.services.kinesis.model.ShardIteratorType;
-import software.amazon.awssdk.services.kinesis.model.StreamDescriptionSummary;
 
 /** The calls to one stream. */
 final class KinesisStream implements AutoCloseable {
@@ -51,9 +51,9 @@ final class KinesisStream implements AutoCloseable {
         client = AwsAccount.client(context, KinesisClient.builder());
     }
 
-    StreamDescriptionSummary describe() throws IOException, InterruptedException {
-        return calls.call(() -> client.describeStreamSummary(describe -> describe.streamName(name)))
-                .streamDescriptionSummary();
+    DescribeStreamSummaryResponse describe() throws IOException, InterruptedException {
+        return calls.call(
+                () -> client.describeStreamSummary(describe -> describe.streamName(name)));
     }
 
     /** All shards within the retention, also the closed ones. */

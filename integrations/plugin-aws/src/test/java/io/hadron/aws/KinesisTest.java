@@ -35,14 +35,14 @@ import software.amazon.awssdk.services.kinesis.model.StreamStatus;
 class KinesisTest {
     private final String stream = Emulators.newName();
     private FakeContext context;
-    private Duration passed = Duration.ZERO;
+    private Duration skew = Duration.ZERO;
     @AutoClose private Source source;
     @AutoClose private KinesisClient kinesis;
 
     @BeforeEach
     void connect() {
         context = new FakeContext(Emulators.kinesalite(), "stream", stream);
-        source = new KinesisSource(context, () -> Instant.now().plus(passed));
+        source = new KinesisSource(context, () -> Instant.now().plus(skew));
         kinesis = AwsAccount.client(context, KinesisClient.builder());
         create();
     }
@@ -139,14 +139,25 @@ class KinesisTest {
         }
     }
 
+    /** Moves the checkpoints back in time. */
+    private void stop(int hours) {
+        context.checkpoints.replaceAll((_, checkpoint) -> {
+            ShardPosition at = ShardPosition.of(checkpoint);
+            return ShardPosition.first(at.time().minus(Duration.ofHours(hours)))
+                    .at(at.sequence(), at.parts())
+                    .checkpoint();
+        });
+    }
+
     @Test
-    void anOutageBeyondTheRetentionParksButAnIdleShardDoesNot() throws Exception {
+    void anOutageBeyondTheRetentionParksButNeitherAnIdleShardNorAWrongClock() throws Exception {
         put("a");
-        for (int hours : List.of(0, 20, 40)) {
-            passed = Duration.ofHours(hours);
+        for (int hours : List.of(0, 100, -100)) {
+            skew = Duration.ofHours(hours);
             context.drain(source);
+            stop(20);
         }
-        passed = Duration.ofHours(65);
+        stop(5);
         put("b");
         assertThatThrownBy(() -> context.drain(source))
                 .isInstanceOf(Fatal.class)

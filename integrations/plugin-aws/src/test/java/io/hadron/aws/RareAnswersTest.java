@@ -168,7 +168,7 @@ class RareAnswersTest {
                 200,
                 "{'StreamDescriptionSummary':{'StreamStatus':'"
                         + status
-                        + "','StreamCreationTimestamp':1,'RetentionPeriodHours':24}}");
+                        + "','StreamCreationTimestamp':1,'RetentionPeriodHours':1000000}}");
     }
 
     @Test
@@ -204,8 +204,7 @@ class RareAnswersTest {
             context.turn(source, split);
             assertThat(context.turn(source, split).checkpoint())
                     .asString(UTF_8)
-                    .isEqualTo(
-                            "v1 time=1970-01-01T00:00:50Z sequence=7 parts=-1 limit=10 iterator=next");
+                    .matches("v1 time=2[-0-9T:]+Z sequence=7 parts=-1 limit=10 iterator=next");
         }
         assertThat(service.requests.get(3).body()).contains("AFTER_SEQUENCE_NUMBER", "\"7\"");
     }
