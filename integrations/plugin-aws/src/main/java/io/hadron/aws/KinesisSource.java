@@ -43,6 +43,12 @@ final class KinesisSource implements Source {
 
     private static final Duration IDLE = Duration.ofSeconds(1);
 
+    /**
+     * A shard gives this much in a second. A full page of 10 MiB would be throttled, and takes
+     * several times its size in memory.
+     */
+    private static final long PAGE_BYTES = 2 << 20;
+
     /** An AWS account may describe its streams only twenty times a second. */
     private static final Duration DESCRIPTION_AGE = Duration.ofSeconds(10);
 
@@ -193,10 +199,19 @@ final class KinesisSource implements Source {
         long behindMs = Objects.requireNonNullElse(page.millisBehindLatest(), 0L);
         if (finished == 0) {
             at = at.notBefore(now.answered().minusMillis(behindMs));
+            return Next.again(
+                    at.asking(at.limit(), page.nextShardIterator()).checkpoint(),
+                    behindMs == 0 ? IDLE : BUSY);
         }
+        long bytes =
+                1
+                        + page.records().stream()
+                                .mapToLong(record -> record.data().asByteArrayUnsafe().length)
+                                .sum();
+        int fitting = (int) Math.min(4L * at.limit(), finished * PAGE_BYTES / bytes);
         return Next.again(
-                at.asking(2 * at.limit(), page.nextShardIterator()).checkpoint(),
-                finished == 0 && behindMs == 0 ? IDLE : BUSY);
+                at.asking(fitting, page.nextShardIterator()).checkpoint(),
+                Duration.ofMillis(Math.max(BUSY.toMillis(), 1_000 * bytes / PAGE_BYTES)));
     }
 
     /**

@@ -21,12 +21,15 @@ record ShardPosition(String sequence, int parts, Instant time, int limit, String
     static final int WHOLE = -1;
     static final int MAX_LIMIT = 10_000;
 
+    /** Small, since the size of the records is not known yet. */
+    private static final int FIRST_LIMIT = 4;
+
     private static final Pattern FORM =
             Pattern.compile(
                     "v1 time=(\\S+) sequence=(\\d*) parts=(-?\\d+) limit=(\\d+) iterator=(.*)");
 
     static ShardPosition first(Instant time) {
-        return new ShardPosition("", WHOLE, time, MAX_LIMIT, "");
+        return new ShardPosition("", WHOLE, time, FIRST_LIMIT, "");
     }
 
     static ShardPosition of(byte[] checkpoint) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.plugin.Fatal;
+import io.hadron.plugin.Next;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
 import io.hadron.plugin.Start;
@@ -227,5 +228,13 @@ class KinesisTest {
                     .hasSize(8)
                     .containsOnly("0123");
         }
+    }
+
+    @Test
+    void largeRecordsComeInSmallPagesAtTheRateOfAShard() throws Exception {
+        put("k", new byte[512 << 10]);
+        Next next = context.turn(source, FakeContext.splits(source).getFirst());
+        assertThat(ShardPosition.of(next.checkpoint()).limit()).isEqualTo(3);
+        assertThat(next.delay()).hasMillis(250);
     }
 }

@@ -204,7 +204,7 @@ class RareAnswersTest {
             context.turn(source, split);
             assertThat(context.turn(source, split).checkpoint())
                     .asString(UTF_8)
-                    .matches("v1 time=2[-0-9T:]+Z sequence=7 parts=-1 limit=10 iterator=next");
+                    .matches("v1 time=2[-0-9T:]+Z sequence=7 parts=-1 limit=5 iterator=next");
         }
         assertThat(service.requests.get(3).body()).contains("AFTER_SEQUENCE_NUMBER", "\"7\"");
     }
