@@ -73,6 +73,14 @@
           <include>zstd*.txt</include>
         </includes>
       </resource>
+      <resource>
+        <!-- Kafka's client bundles protobuf without its licence. -->
+        <directory>${project.basedir}/../../client-java/src/main/resources/META-INF/licenses</directory>
+        <targetPath>META-INF/licenses</targetPath>
+        <includes>
+          <include>protobuf.txt</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>
