@@ -3,8 +3,10 @@ package io.hadron.kafkaplugin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hadron.client.Event;
+import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.work.Task;
@@ -368,11 +370,15 @@ class KafkaTest {
         String refusal = ": Account/default/a: config.linger.ms is not allowed";
         try (LocalHadron hadron = LocalHadron.start()) {
             hadron.applyYaml(account);
-            assertThatThrownBy(() -> hadron.applyYaml(connector))
-                    .hasMessageContaining(":3" + refusal);
+            assertThat(problems(hadron, connector)).contains(":3" + refusal);
             hadron.applyYaml(account.replace("linger.ms", "client.rack") + "---\n" + connector);
-            assertThatThrownBy(() -> hadron.applyYaml(account))
-                    .hasMessageContaining(":5" + refusal);
+            assertThat(problems(hadron, account)).contains(":5" + refusal);
         }
+    }
+
+    private static String problems(LocalHadron hadron, String documents) {
+        return assertThrows(HadronException.InvalidDdl.class, () -> hadron.applyYaml(documents))
+                .problems()
+                .toString();
     }
 }
