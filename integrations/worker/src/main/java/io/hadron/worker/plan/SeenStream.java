@@ -152,6 +152,11 @@ final class SeenStream implements AutoCloseable {
         }
 
         @Override
+        public boolean isFirst() {
+            return count() <= 1; // The id plan names no split.
+        }
+
+        @Override
         public void add(Split split) {
             listed++;
             long hash = known.hash(split.id());
