@@ -35,6 +35,7 @@
     <module>gateways/http</module>
     <module>cli</module>
     <module>tests/fixtures</module>
+    <module>tests/plugin-fixtures</module>
     <module>integrations/plugin-aws</module>
     <module>integrations/plugin-kafka</module>
     <module>tests/history</module>

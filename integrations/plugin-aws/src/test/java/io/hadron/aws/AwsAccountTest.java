@@ -9,6 +9,7 @@ import io.hadron.plugin.Sink;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.SourceFactory;
 import io.hadron.plugin.Unusable;
+import io.hadron.pluginfixtures.FakeContext;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AwsAccountTest {
     @AutoClose private final ScriptedService service = new ScriptedService();
     @AutoClose private final ScriptedService other = new ScriptedService();
-    private final FakeContext context = new FakeContext(service.url(), "bucket", "books");
+    private final FakeContext context = Emulators.context(service.url(), "bucket", "books");
     private final List<Message> batch = FakeContext.messages(Event.record("k", "v"));
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hadron.fixtures.os.Commands;
+import io.hadron.pluginfixtures.FakeContext;
+import io.hadron.pluginfixtures.LocalWorkers;
 import io.hadron.testkit.LocalHadron;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,6 +52,13 @@ final class Emulators {
                 "needs Node.js, and: npm ci --prefix tests/emulators");
         return ADDRESSES.computeIfAbsent(
                 "kinesalite", _ -> start("node", "../../tests/emulators/kinesis.js"));
+    }
+
+    static FakeContext context(String endpoint, String setting, String value) {
+        FakeContext context = new FakeContext(endpoint, setting, value);
+        context.account.put("region", "us-east-1");
+        context.secrets.putAll(Map.of("accessKey", "dummy", "secretKey", "dummy"));
+        return context;
     }
 
     static String newName() {

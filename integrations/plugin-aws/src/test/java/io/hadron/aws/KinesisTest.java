@@ -12,6 +12,8 @@ import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
 import io.hadron.plugin.Start;
 import io.hadron.plugin.Unusable;
+import io.hadron.pluginfixtures.FakeContext;
+import io.hadron.pluginfixtures.LocalWorkers;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +44,7 @@ class KinesisTest {
 
     @BeforeEach
     void connect() {
-        context = new FakeContext(Emulators.kinesalite(), "stream", stream);
+        context = Emulators.context(Emulators.kinesalite(), "stream", stream);
         source = new KinesisSource(context, () -> Instant.now().plus(skew));
         kinesis = AwsAccount.client(context, KinesisClient.builder());
         create();

@@ -12,6 +12,7 @@ import io.hadron.plugin.Next;
 import io.hadron.plugin.Sink;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
+import io.hadron.pluginfixtures.FakeContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,7 +31,7 @@ class RareAnswersTest {
     private static final String MD5_OF_A = "0cc175b9c0f1b6a831c399e269772661";
 
     @AutoClose private final ScriptedService service = new ScriptedService();
-    private final FakeContext context = new FakeContext(service.url(), "bucket", "books");
+    private final FakeContext context = Emulators.context(service.url(), "bucket", "books");
 
     private void listing(int size, String... keys) {
         service.answer(

@@ -12,6 +12,8 @@ import io.hadron.plugin.Fatal;
 import io.hadron.plugin.FileStore;
 import io.hadron.plugin.Sink;
 import io.hadron.plugin.Source;
+import io.hadron.pluginfixtures.FakeContext;
+import io.hadron.pluginfixtures.LocalWorkers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +38,7 @@ class S3Test {
 
     @BeforeEach
     void createBucket() {
-        context = new FakeContext(Emulators.moto(), "bucket", bucket);
+        context = Emulators.context(Emulators.moto(), "bucket", bucket);
         s3 = Bucket.open(context).client();
         s3.createBucket(create -> create.bucket(bucket));
     }

@@ -10,6 +10,8 @@ import io.hadron.plugin.Sink;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
 import io.hadron.plugin.Unusable;
+import io.hadron.pluginfixtures.FakeContext;
+import io.hadron.pluginfixtures.LocalWorkers;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,7 +32,7 @@ class SqsTest {
 
     private String create(String suffix, int visibility) {
         String name = Emulators.newName() + suffix;
-        context = new FakeContext(Emulators.moto(), "queue", name);
+        context = Emulators.context(Emulators.moto(), "queue", name);
         sqs = new SqsQueue(context).client;
         Map<String, String> attributes =
                 new HashMap<>(Map.of("VisibilityTimeout", "" + visibility));

@@ -7,6 +7,7 @@ import io.hadron.ddl.KafkaAccounts;
 import io.hadron.launch.LocalPorts;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Unusable;
+import io.hadron.pluginfixtures.FakeContext;
 import java.io.IOException;
 import java.security.Provider;
 import java.security.Security;

@@ -16,6 +16,8 @@ import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
 import io.hadron.plugin.Start;
 import io.hadron.plugin.Unusable;
+import io.hadron.pluginfixtures.FakeContext;
+import io.hadron.pluginfixtures.LocalWorkers;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.testkit.LocalHadron;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.hadron.aws;
+package io.hadron.pluginfixtures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,40 +25,38 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A document with its Account, and the output of its turns. */
-final class FakeContext implements Context, Emitter {
-    final Map<String, String> config = new HashMap<>();
-    final Map<String, String> account = new HashMap<>();
-    final Map<String, String> secrets = new HashMap<>();
-    final Map<String, Long> counters = new HashMap<>();
-    final Map<String, byte[]> checkpoints = new HashMap<>();
-    final List<Event> stored = new ArrayList<>();
+public final class FakeContext implements Context, Emitter {
+    public final Map<String, String> config = new HashMap<>();
+    public final Map<String, String> account = new HashMap<>();
+    public final Map<String, String> secrets = new HashMap<>();
+    public final Map<String, Long> counters = new HashMap<>();
+    public final Map<String, byte[]> checkpoints = new HashMap<>();
+    public final List<Event> stored = new ArrayList<>();
     private final List<Event> turn = new ArrayList<>();
-    Start start = Start.FIRST;
-    Duration timeout = Duration.ofMinutes(3);
-    String note = "";
-    int permits;
-    int turnRecords = 10_000;
-    int maxRecordSize = 1 << 20;
+    public Start start = Start.FIRST;
+    public Duration timeout = Duration.ofMinutes(3);
+    public String note = "";
+    public int permits;
+    public int turnRecords = 10_000;
+    public int maxRecordSize = 1 << 20;
 
-    FakeContext(String endpoint, String setting, String value) {
+    public FakeContext(String endpoint, String setting, String value) {
         account.put("endpoint", endpoint);
         config.put(setting, value);
-        account.put("region", "us-east-1");
-        secrets.putAll(Map.of("accessKey", "dummy", "secretKey", "dummy"));
     }
 
-    static List<Split> splits(Source source) throws Exception {
+    public static List<Split> splits(Source source) throws Exception {
         List<Split> found = new ArrayList<>();
         source.list(found::add);
         return found;
     }
 
-    static List<Message> messages(Event... events) {
+    public static List<Message> messages(Event... events) {
         return Stream.of(events).map(event -> StageTask.of(event).root()).toList();
     }
 
     /** Reads once, and commits records and checkpoint. */
-    Next turn(Source source, Split split) throws Exception {
+    public Next turn(Source source, Split split) throws Exception {
         turn.clear();
         Next next = source.read(split, checkpoints.getOrDefault(split.id(), new byte[0]), this);
         stored.addAll(turn);
@@ -67,7 +65,7 @@ final class FakeContext implements Context, Emitter {
     }
 
     /** Reads each split until it ends or asks for a delay. */
-    List<String> drain(Source source) throws Exception {
+    public List<String> drain(Source source) throws Exception {
         for (Split split : splits(source)) {
             Next next;
             do {
@@ -77,7 +75,7 @@ final class FakeContext implements Context, Emitter {
         return values();
     }
 
-    List<String> values() {
+    public List<String> values() {
         return stored.stream()
                 .map(event -> event.value() == null ? null : new String(event.value(), UTF_8))
                 .toList();

@@ -1,4 +1,4 @@
-package io.hadron.kafkaplugin;
+package io.hadron.pluginfixtures;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A broker with workers, which find the plugin on the class path. */
-final class LocalWorkers implements AutoCloseable {
-    final LocalHadron hadron = LocalHadron.start().patience(Duration.ofMillis(1));
+public final class LocalWorkers implements AutoCloseable {
+    public final LocalHadron hadron = LocalHadron.start().patience(Duration.ofMillis(1));
     private final Deque<Runnable> kills = new ArrayDeque<>();
 
     /** The example of the guide that contains this text. */
-    static String example(String text) throws IOException {
+    public static String example(String text) throws IOException {
         return Stream.of(
                         Files.readString(Path.of("../../docs/guide/aws-kafka.md"))
                                 .split("```(yaml)?"))
@@ -35,7 +35,7 @@ final class LocalWorkers implements AutoCloseable {
                 .orElseThrow();
     }
 
-    void start(String name, Path secrets) {
+    public void start(String name, Path secrets) {
         HadronClient client = HadronClient.builder(hadron.url()).eventLoops(1).connect();
         Worker worker =
                 Worker.start(
@@ -48,12 +48,12 @@ final class LocalWorkers implements AutoCloseable {
     }
 
     /** Takes the oldest worker's client away, so that it neither commits nor says goodbye. */
-    void kill() {
+    public void kill() {
         kills.remove().run();
     }
 
     /** Waits while the broker's time passes. */
-    void await(Callable<Boolean> condition) {
+    public void await(Callable<Boolean> condition) {
         Awaitility.await()
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
@@ -65,17 +65,17 @@ final class LocalWorkers implements AutoCloseable {
                 });
     }
 
-    List<Message> records(String stream, int least) {
+    public List<Message> records(String stream, int least) {
         await(() -> hadron.outputs(stream).size() >= least);
         return hadron.outputs(stream);
     }
 
-    Document document(String name) {
+    public Document document(String name) {
         return new Documents(hadron.admin(), "default")
                 .all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
     }
 
-    Task parked(String connector) {
+    public Task parked(String connector) {
         return Task.decode(records(document(connector).owned(Owned.PARKED), 1).getFirst());
     }
 
