@@ -86,7 +86,7 @@ final class Planner {
         } else if (unread > 0 && failure instanceof SeenStream.Full) {
             failure = null; // The listed files go first. A later listing parks the planner.
         }
-        if (failure instanceof Fatal && !shards.running().isEmpty() && hasTasks(tasks)) {
+        if (failure instanceof Fatal && isNeeded(shards)) {
             // Running shards need the planner, which starts their children and trims their streams.
             failure = new IllegalStateException(failure.getMessage(), failure);
         }
@@ -110,9 +110,14 @@ final class Planner {
         return new Step(after, tasks, delayMs, failure);
     }
 
-    private boolean hasTasks(List<List<Split>> released) {
+    private boolean isNeeded(Lineage shards) {
+        if (shards.running().isEmpty()) {
+            return false;
+        }
+        // A parent may have ended during this turn, so waiting children count too.
         Load load = world.load();
-        return released.size() + load.open() + load.delayed() > 0;
+        return shards.released().size() + shards.waiting().size() + load.open() + load.delayed()
+                > 0;
     }
 
     /** A failed listing does not stop the splits that are listed already. */
