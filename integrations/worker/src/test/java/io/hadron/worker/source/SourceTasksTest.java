@@ -8,23 +8,17 @@ import io.hadron.client.Message;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.Owned;
-import io.hadron.operations.work.Progress;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.work.SourceReset;
 import io.hadron.operations.work.Task;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.RetryAfter;
 import io.hadron.plugin.Split;
-import io.hadron.worker.Tenant;
 import io.hadron.worker.TestCluster;
 import io.hadron.worker.Worker;
 import io.hadron.worker.WorkerOptions;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -34,92 +28,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class SourceTasksTest {
-    private static final TestCluster CLUSTER = TestCluster.start();
-
-    private final Tenant tenant = CLUSTER.namespace();
-    private final Scripted source = new Scripted();
-    private final CountDownLatch gate = new CountDownLatch(1);
-
-    @AfterEach
-    void stopWorkers() {
-        tenant.close();
-    }
-
-    @AfterAll
-    static void stopNode() {
-        CLUSTER.close();
-    }
-
-    private void apply(String spec) {
-        tenant.apply(
-                "{kind: Stream, metadata: {name: out}}\n---\n{kind: Connector, metadata: {name: in}, spec: {output: out, "
-                        + spec
-                        + "}}");
-    }
-
-    private Worker start(String more) {
-        apply("source: scripted, config: {poll: 100ms}, " + more);
-        return tenant.worker("w1", 3, source);
-    }
-
-    private String owned(Owned part) {
-        return tenant.document("in").owned(part);
-    }
-
-    private PartitionOffsets offsets(Owned part) {
-        return tenant.client().admin().offsets(owned(part), StartAt.first()).getFirst();
-    }
-
-    private long counted() {
-        return Progress.read(tenant.client(), owned(Owned.PROGRESS)).records();
-    }
-
-    private List<String> output(int count) {
-        await(count + " records", () -> tenant.values("out").size() >= count);
-        return tenant.values("out");
-    }
-
-    private Task parked() {
-        await("a parked task", () -> !tenant.records(owned(Owned.PARKED)).isEmpty());
-        List<Message> all = tenant.records(owned(Owned.PARKED));
-        assertThat(all).hasSize(1);
-        return Task.decode(all.getFirst());
-    }
-
-    private void retry(Task task) {
-        tenant.client()
-                .inTransaction(
-                        tx -> tx.publish(owned(Owned.TASKS), task.at(task.checkpoint()).event()));
-    }
-
-    /**
-     * Holds the first read of a record until the gate opens. The result turns true at that read.
-     */
-    private AtomicBoolean holdAt(String held) {
-        AtomicBoolean reached = new AtomicBoolean();
-        source.onRead =
-                record -> {
-                    if (record.equals(held) && reached.compareAndSet(false, true)) {
-                        gate.await();
-                    }
-                };
-        return reached;
-    }
-
-    private void write(String name, String content, String modified) throws IOException {
-        Path file = Files.createDirectories(tenant.files().resolve("in")).resolve(name);
-        Files.setLastModifiedTime(
-                Files.writeString(file, content),
-                FileTime.from(Instant.parse(modified + "-01-01T00:00:00Z")));
-    }
-
+class SourceTasksTest extends WithSource {
     @Test
     void smallFilesShareTurnsAndAnIdlePollStoresNoId() {
         source.files(2_500, 1);
@@ -160,7 +72,7 @@ class SourceTasksTest {
         AtomicBoolean within = holdAt("f1:2");
         start("parallel: 2");
         await("the middle of the file", within::get);
-        CLUSTER.withoutNode(gate::countDown);
+        cluster.withoutNode(gate::countDown);
         source.awaitListings(2);
         assertThat(output(12)).containsExactlyInAnyOrderElementsOf(source.records());
     }
