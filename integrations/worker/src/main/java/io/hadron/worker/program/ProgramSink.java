@@ -10,9 +10,20 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs {@code FILE write} for each batch, with a line of JSON for each message. */
 record ProgramSink(Launcher launcher, RecordJson records) implements Sink {
+    /** Only a second reader of the pipe can tell that the program has left records in it. */
+    private static final String READS_ALL =
+            """
+            "$@" || exit
+            if [ -n "$(head -c 2)" ]; then
+                echo 'it ended before it had read all records. Read standard input to its end.' >&2
+                exit 1
+            fi
+            """;
+
     @Override
     public void write(List<Message> batch, Emitter out) throws Exception {
         Lines input = new Lines();
@@ -20,11 +31,20 @@ record ProgramSink(Launcher launcher, RecordJson records) implements Sink {
             Json.write(records.of(message), input);
             input.write('\n');
         }
-        try (ProgramCall call =
-                launcher.call(
-                        launcher.builder(List.of("write")), input.read(), out.maxRecordSize())) {
+        ProcessBuilder builder = launcher.builder(List.of("write"));
+        builder.command(
+                Stream.concat(
+                                Stream.of("/bin/sh", "-c", READS_ALL, "hadron-sink"),
+                                builder.command().stream())
+                        .toList());
+        try (ProgramCall call = launcher.call(builder, input.read(), out.maxRecordSize())) {
             for (String line = call.next(); line != null; line = call.next()) {
-                out.emit(EventJson.parse(line));
+                if (out.maxRecordSize() == 0) {
+                    // Tools such as curl print an answer. A failure here would repeat the write.
+                    launcher.log().accept("printed without an output: " + line);
+                } else {
+                    out.emit(EventJson.parse(line));
+                }
             }
         } catch (IllegalArgumentException e) {
             throw ProgramCall.malformed(e);
