@@ -4,12 +4,14 @@ import io.hadron.plugin.Context;
 import io.hadron.plugin.Unusable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a pushed program for one connector or job.
@@ -47,7 +49,32 @@ record Launcher(Workspace workspace, List<String> command, Context context, Cons
     }
 
     Program start(ProcessBuilder builder, int maxLineBytes) throws IOException {
-        return new Program(workspace.start(builder), maxLineBytes, log);
+        return start(builder, maxLineBytes, null);
+    }
+
+    private Program start(ProcessBuilder builder, int maxLineBytes, @Nullable OutputStream raw)
+            throws IOException {
+        Process process = workspace.start(builder);
+        Program program = new Program(process, maxLineBytes, raw, log);
+        var _ =
+                process.onExit()
+                        .thenRunAsync(
+                                () -> {
+                                    // A shell ends at SIGTERM at once. This waits until its
+                                    // children have had their time.
+                                    program.stop();
+                                    workspace.ended(process.pid());
+                                },
+                                Thread.ofVirtual().name("program-end")::start);
+        return program;
+    }
+
+    /** Waits for the rate limit, and runs one call whose output need not be text. */
+    void run(ProcessBuilder builder, InputStream input, OutputStream output) throws Exception {
+        context.permit();
+        try (ProgramCall call = new ProgramCall(start(builder, 0, output), input)) {
+            var _ = call.next(); // no line comes, only the end
+        }
     }
 
     /** Waits for the rate limit, and starts one call. */

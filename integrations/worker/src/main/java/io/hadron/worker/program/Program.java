@@ -1,9 +1,11 @@
 package io.hadron.worker.program;
 
 import io.hadron.operations.data.LineReader;
+import io.hadron.operations.data.Utf8;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ public final class Program implements AutoCloseable {
     public static final long STOP_SECONDS = GRACE_SECONDS + 15;
 
     static final int MAX_LINE_BYTES = 32 << 20;
+    private static final int MAX_ERROR_BYTES = 1 << 20;
     private static final long LAST_WORDS_MS = 500;
     private static final long TERM_SECONDS = 5;
 
@@ -61,31 +64,32 @@ public final class Program implements AutoCloseable {
         this(
                 new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command).start(),
                 MAX_LINE_BYTES,
+                null,
                 say);
     }
 
-    Program(Process process, int maxLineBytes, Consumer<String> say) {
+    /**
+     * @param raw gets the output as it is; null = the output is read as lines
+     */
+    Program(Process process, int maxLineBytes, @Nullable OutputStream raw, Consumer<String> say) {
         this.process = process;
         this.maxLineBytes = maxLineBytes;
         // The queue is bounded in lines, so it is shorter where they may be longer.
         lines = new ArrayBlockingQueue<>(maxLineBytes > MAX_LINE_BYTES ? 1 : 16);
-        output = Thread.ofPlatform().daemon().name("program-out").start(this::readOutput);
+        output = Thread.ofPlatform().daemon().name("program-out").start(() -> readOutput(raw));
         errors = Thread.ofPlatform().daemon().name("program-err").start(() -> readErrors(say));
     }
 
-    private void readOutput() {
+    private void readOutput(@Nullable OutputStream raw) {
         outputThread = Rest.ownThread();
         try {
-            try (LineReader reader = new LineReader(process.getInputStream(), maxLineBytes)) {
-                for (byte[] line = reader.next(); line != null; line = reader.next()) {
-                    lines.put(
-                            Optional.of(
-                                    StandardCharsets.UTF_8
-                                            .newDecoder()
-                                            .decode(ByteBuffer.wrap(line))
-                                            .toString()));
+            try (InputStream printed = process.getInputStream()) {
+                if (raw == null) {
+                    readLines(new LineReader(printed, maxLineBytes));
+                } else {
+                    printed.transferTo(raw);
                 }
-            } catch (IOException e) {
+            } catch (IOException | OutOfMemoryError e) {
                 unreadable =
                         e instanceof CharacterCodingException
                                 ? "its output is not UTF-8"
@@ -98,16 +102,45 @@ public final class Program implements AutoCloseable {
         }
     }
 
+    private void readLines(LineReader reader) throws IOException, InterruptedException {
+        for (byte[] line = reader.next(); line != null; line = reader.next()) {
+            if (!Utf8.isValid(line, 0, line.length)) {
+                throw new CharacterCodingException();
+            }
+            lines.put(Optional.of(new String(line, StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** Cuts long lines, since a progress bar may never end its line. */
     private void readErrors(Consumer<String> say) {
-        try (LineReader reader = new LineReader(process.getErrorStream(), MAX_LINE_BYTES)) {
-            for (byte[] line = reader.next(); line != null; line = reader.next()) {
-                String text = new String(line, StandardCharsets.UTF_8);
-                say.accept(text);
-                lastError = text.isBlank() ? lastError : text.strip();
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        byte[] part = new byte[8 << 10];
+        try (InputStream printed = process.getErrorStream()) {
+            for (int count = printed.read(part); count >= 0; count = printed.read(part)) {
+                int from = 0;
+                for (int end = 0; end <= count; end++) {
+                    if (end == count || part[end] == '\n') {
+                        line.write(part, from, Math.min(end - from, MAX_ERROR_BYTES - line.size()));
+                        from = end + 1;
+                        if (end < count) {
+                            tell(line, say);
+                        }
+                    }
+                }
+            }
+            if (line.size() > 0) {
+                tell(line, say);
             }
         } catch (IOException e) {
             stop();
         }
+    }
+
+    private void tell(ByteArrayOutputStream line, Consumer<String> say) {
+        String text = line.toString(StandardCharsets.UTF_8);
+        line.reset();
+        lastError = text.isBlank() ? lastError : text.strip();
+        say.accept(text.endsWith("\r") ? text.substring(0, text.length() - 1) : text);
     }
 
     /** Writes to the program in the background. With {@code last}, its input ends afterwards. */

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,26 +36,21 @@ final class ProgramCall implements AutoCloseable {
                 return text;
             }
         }
-        var _ = endsWithin(UNLIMITED);
+        awaitSuccess(deadline);
         return null;
     }
 
-    /** Returns false if the program still runs. Throws if the program or its input has failed. */
-    boolean endsWithin(Duration wait) throws Exception {
-        String failure;
+    private void awaitSuccess(long deadlineNanos) throws Exception {
+        String failure = program.failure(deadlineNanos);
         try {
-            failure = program.failure(System.nanoTime() + wait.toNanos());
             fed.get();
-        } catch (TimeoutException e) {
-            return false;
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         }
-        if (failure == null) {
-            return true;
+        if (failure != null) {
+            String message = "The program failed: " + failure;
+            throw program.exitedWith(FATAL_EXIT) ? new Fatal(message) : new IOException(message);
         }
-        String message = "The program failed: " + failure;
-        throw program.exitedWith(FATAL_EXIT) ? new Fatal(message) : new IOException(message);
     }
 
     /** This is not {@link Fatal}: a program that is killed leaves half a line. */

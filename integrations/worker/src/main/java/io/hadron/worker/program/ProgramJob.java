@@ -3,17 +3,19 @@ package io.hadron.worker.program;
 import io.hadron.plugin.Emitter;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.JobCode;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Runs {@code FILE run} for each task, and {@code FILE collect} with a file for each result. */
 record ProgramJob(Launcher launcher) implements JobCode {
     private static final long MAX_RESULT_BYTES = 100L << 20;
-    private static final Duration SIZE_CHECK = Duration.ofMillis(50);
 
     @Override
     public byte[] run(InputStream in, Emitter out) throws Exception {
@@ -45,21 +47,38 @@ record ProgramJob(Launcher launcher) implements JobCode {
         }
     }
 
+    /** The program gets a pipe, since {@code > /dev/stdout} would empty a file. */
     private byte[] output(ProcessBuilder builder, InputStream in, Path file) throws Exception {
-        try (ProgramCall call =
-                launcher.call(
-                        builder.redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile())),
-                        in,
-                        0)) {
-            boolean ended;
-            do {
-                ended = call.endsWithin(SIZE_CHECK);
-                if (Files.size(file) > MAX_RESULT_BYTES) {
-                    throw new Fatal(
-                            "The program's result is larger than 100 MiB. Store it elsewhere, and print its address.");
-                }
-            } while (!ended);
-            return Files.readAllBytes(file);
+        try (OutputStream spool = new Spool(file)) {
+            launcher.run(builder, in, spool);
+        } catch (IOException e) {
+            if (file.toFile().length() > MAX_RESULT_BYTES) {
+                throw new Fatal(
+                        "The program's result is larger than 100 MiB. Store it elsewhere, and print its address.");
+            }
+            throw e;
+        }
+        // A channel would keep a direct buffer of this size for the thread.
+        try (InputStream result = new FileInputStream(file.toFile())) {
+            return result.readAllBytes();
+        }
+    }
+
+    /** Fails as soon as its file is too large for a result. */
+    private static final class Spool extends FileOutputStream {
+        private long size;
+
+        Spool(Path file) throws IOException {
+            super(file.toFile());
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            super.write(bytes, from, length);
+            size += length;
+            if (size > MAX_RESULT_BYTES) {
+                throw new IOException("it is too large");
+            }
         }
     }
 }

@@ -6,6 +6,7 @@ import io.hadron.operations.Json;
 import io.hadron.operations.data.EventJson;
 import io.hadron.operations.pipeline.TaskLines;
 import io.hadron.plugin.Emitter;
+import io.hadron.plugin.Fatal;
 import io.hadron.plugin.Next;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.Split;
@@ -74,7 +75,7 @@ record ProgramSource(Launcher launcher) implements Source {
                     }
                 } else {
                     next = null;
-                    out.emit(EventJson.parse(line));
+                    emit(line, out);
                 }
             }
         } catch (IllegalArgumentException e) {
@@ -85,6 +86,18 @@ record ProgramSource(Launcher launcher) implements Source {
                     "The program ended without a position. Print {\"checkpoint\": \"TEXT\"} or {\"done\": true} last.");
         }
         return next;
+    }
+
+    private static void emit(String line, Emitter out) {
+        try {
+            out.emit(EventJson.parse(line));
+        } catch (Fatal e) {
+            throw out.full()
+                    ? new Fatal(
+                            "The turn is full. Let the program print a position at least every 5,000 records or 4 MiB.",
+                            e)
+                    : e;
+        }
     }
 
     private static Next position(JsonNode node) {

@@ -76,17 +76,17 @@ public final class Workspace implements AutoCloseable {
         }
     }
 
-    /** Starts a program. The processes that it leaves behind are killed at its end. */
+    /** Starts a program. The caller must report its end to {@link #ended}. */
     synchronized Process start(ProcessBuilder builder) throws IOException {
         Process guard = watchdog();
         Process process = isolated(builder).start();
         running.add(process.pid());
         tell(guard, "started", process.pid());
-        var _ = process.onExit().thenRun(() -> ended(process.pid()));
         return process;
     }
 
-    private synchronized void ended(long pid) {
+    /** Kills the processes that a program has left behind. */
+    synchronized void ended(long pid) {
         running.remove(pid);
         if (!closed && watchdog != null) {
             tell(watchdog, "ended", pid);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Event;
+import io.hadron.client.Message;
 import io.hadron.client.StageTask;
 import io.hadron.operations.plugin.PluginFile;
 import io.hadron.operations.plugin.Use;
@@ -30,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,6 +47,7 @@ class ProgramPluginTest {
     @AutoClose private final Workspace workspace;
     private final Context context;
     private final List<Event> emitted = new ArrayList<>();
+    private int maxRecordSize = 100 << 20;
     private final Emitter out =
             new Emitter() {
                 @Override
@@ -59,7 +62,7 @@ class ProgramPluginTest {
 
                 @Override
                 public int maxRecordSize() {
-                    return 100 << 20;
+                    return maxRecordSize;
                 }
             };
 
@@ -201,5 +204,64 @@ class ProgramPluginTest {
         await(
                 "the child's end",
                 () -> !Files.exists(Path.of("/proc", Files.readString(pid).strip(), "exe")));
+    }
+
+    @Test
+    void aResultSurvivesAReopenedOutputAndAnEndlessProgressBar() throws Exception {
+        assertThat(run("echo a; head -c 34000000 /dev/zero >&2; echo b > /dev/stdout"))
+                .isEqualTo("a\nb");
+    }
+
+    private void writeTwoRecords(String script) throws Exception {
+        Message record = StageTask.of(Event.record(null, "a")).root();
+        ((SinkFactory) factory(Use.SINK, bytes(script)))
+                .open(context)
+                .write(List.of(record, record), out);
+    }
+
+    @Test
+    void aSinkMustReadItsWholeBatch() throws Exception {
+        writeTwoRecords("read a; read b");
+        assertThatThrownBy(() -> writeTwoRecords("read a"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("exit code 1");
+        assertThatThrownBy(() -> writeTwoRecords("exit 65")).isInstanceOf(Fatal.class);
+    }
+
+    @Test
+    void onlyASinkWithAnOutputMustPrintRecords() throws Exception {
+        assertThatThrownBy(() -> writeTwoRecords("wc -l; echo OK"))
+                .hasMessageContaining("wrong line");
+        maxRecordSize = 0;
+        writeTwoRecords("wc -l; echo OK");
+        assertThat(emitted).isEmpty();
+    }
+
+    @Test
+    void theChildOfAStoppedShellGetsItsTimeToCleanUp() throws Exception {
+        Path busy = folder.resolve("pid");
+        Thread call =
+                Thread.ofVirtual()
+                        .start(
+                                new FutureTask<>(() ->
+                                        run(
+                                                """
+                                                (
+                                                    trap 'sleep 0.2; rm "$PLUGIN_CONFIG_PID"; exit' TERM
+                                                    sleep 600 &
+                                                    : > "$PLUGIN_CONFIG_PID"
+                                                    wait
+                                                ) > /dev/null 2>&1
+                                                echo done
+                                                """)));
+        await("the child", () -> Files.exists(busy));
+        long begun = System.nanoTime();
+        call.interrupt();
+        call.join();
+        assertThat(
+                        Files.notExists(busy)
+                                || System.nanoTime() - begun >= TimeUnit.SECONDS.toNanos(5))
+                .as("cleaned up, or had five seconds for it")
+                .isTrue();
     }
 }
