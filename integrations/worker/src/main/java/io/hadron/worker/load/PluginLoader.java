@@ -17,18 +17,25 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.JarURLConnection;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.sql.Driver;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads one version of a jar. It hides the worker's libraries, so a plugin can bring other
  * versions.
  */
 final class PluginLoader extends URLClassLoader {
+    private static final Logger LOG = LoggerFactory.getLogger(PluginLoader.class);
     private static final List<Class<?>> ENTRIES =
             List.of(
                     SourceFactory.class,
@@ -47,6 +54,8 @@ final class PluginLoader extends URLClassLoader {
         registerAsParallelCapable();
     }
 
+    private AutoCloseable drivers = () -> {};
+
     private interface Action<T, E extends Throwable> {
         T run() throws E;
     }
@@ -64,6 +73,9 @@ final class PluginLoader extends URLClassLoader {
 
     /** Creates the factories. Calls to them and to their results have this context class loader. */
     List<Factory> factories() {
+        if (findResource("META-INF/services/java.sql.Driver") != null) {
+            registerDrivers();
+        }
         return within(() -> {
             List<Factory> factories = new ArrayList<>();
             for (Factory factory : ServiceLoader.load(Factory.class, this)) {
@@ -100,6 +112,46 @@ final class PluginLoader extends URLClassLoader {
                     }
                     return result instanceof InputStream in ? new PluginInput(in) : result;
                 });
+    }
+
+    /** The JDK looks for drivers only once, so it would miss those of each later version. */
+    private void registerDrivers() {
+        var _ = DriverManager.drivers(); // that one search must find the worker's own drivers
+        try (InputStream in = JarDrivers.class.getResourceAsStream("JarDrivers.class")) {
+            byte[] code = in.readAllBytes();
+            drivers =
+                    defineClass(null, code, 0, code.length)
+                            .asSubclass(AutoCloseable.class)
+                            .getConstructor()
+                            .newInstance();
+            var _ =
+                    within(() ->
+                            ServiceLoader.load(Driver.class, this).stream()
+                                    .map(ServiceLoader.Provider::get)
+                                    .toList());
+        } catch (IOException
+                | ReflectiveOperationException
+                | ServiceConfigurationError
+                | LinkageError e) {
+            LOG.warn(
+                    "A JDBC driver of the plugin {} cannot be loaded: {}", getName(), e.toString());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            drivers.close();
+            // URL.openStream leaves the jar open in a cache of the JDK, and so on the disk.
+            URL entry = findResource("META-INF/services/" + Factory.class.getName());
+            if (entry != null && entry.openConnection() instanceof JarURLConnection cached) {
+                cached.getJarFile().close();
+            }
+        } catch (Exception e) {
+            throw new IOException(e);
+        } finally {
+            super.close();
+        }
     }
 
     private <T, E extends Throwable> T within(Action<T, E> action) throws E {
