@@ -122,6 +122,11 @@ final class FactoryClass {
     }
 
     Use use() {
+        if (types.stream().filter(USES::containsKey).count() > 1) {
+            throw OperationFailure.failed(
+                    name + " is a factory of several kinds",
+                    "Write one class for each kind; they may have the same name().");
+        }
         return types.stream()
                 .filter(USES::containsKey)
                 .findFirst()

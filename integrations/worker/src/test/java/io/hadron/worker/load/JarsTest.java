@@ -13,6 +13,7 @@ import io.hadron.proto.batch.RecordHeader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.JarURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -53,6 +55,7 @@ class JarsTest {
         assertRefused(Pushes.jar("1", Samples.Hidden.class), "cannot create");
         assertRefused(Pushes.jar("1", Samples.Thin.class), "lacks the class com.fasterxml");
         assertRefused(Pushes.jar("1", Samples.Shadow.class), "directory is built in");
+        assertRefused(Pushes.jar("1", Samples.TwoKinds.class), "several kinds");
     }
 
     @Test
@@ -99,6 +102,25 @@ class JarsTest {
         assertThat(ServiceLoader.load(Factory.class))
                 .isNotEmpty()
                 .allMatch(factory -> Factories.useOf(factory).isBuiltIn(factory.name()));
+    }
+
+    @Test
+    void aVersionGetsItsJdbcDriverAndLeavesNeitherDriverNorOpenJar() throws IOException {
+        byte[] jar =
+                with(
+                        "META-INF/services/java.sql.Driver",
+                        Pushes.bytes(Samples.Database.class.getName()));
+        JarFile cached;
+        try (PluginLoader loader =
+                new PluginLoader("test", Files.write(folder.resolve("a.jar"), jar))) {
+            assertThat(loader.factories()).hasSize(1);
+            assertThat(System.getProperty("samples.driver")).isEqualTo("registered");
+            cached =
+                    ((JarURLConnection) loader.getResource("version").openConnection())
+                            .getJarFile();
+        }
+        assertThat(System.getProperty("samples.driver")).isNull();
+        assertThatThrownBy(cached::size).hasMessageContaining("closed");
     }
 
     private PluginLoader loader(Class<?> factory) throws IOException {

@@ -6,6 +6,8 @@ import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
+import io.hadron.plugin.Sink;
+import io.hadron.plugin.SinkFactory;
 import io.hadron.plugin.Source;
 import io.hadron.plugin.SourceFactory;
 import io.hadron.plugin.StageFactory;
@@ -14,6 +16,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.DriverPropertyInfo;
+import java.sql.SQLException;
+import java.util.Properties;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Factories that tests pack into jars. */
 public final class Samples {
@@ -100,6 +110,66 @@ public final class Samples {
         @Override
         public String name() {
             return "directory";
+        }
+    }
+
+    /** Shows in a system property whether it is registered. */
+    public static final class Database implements Driver {
+        public Database() throws SQLException {
+            DriverManager.registerDriver(this, () -> System.clearProperty("samples.driver"));
+            System.setProperty("samples.driver", "registered");
+        }
+
+        @Override
+        public @Nullable Connection connect(String url, Properties info) {
+            return null;
+        }
+
+        @Override
+        public boolean acceptsURL(String url) {
+            return false;
+        }
+
+        @Override
+        public DriverPropertyInfo[] getPropertyInfo(String url, Properties info) {
+            return new DriverPropertyInfo[0];
+        }
+
+        @Override
+        public int getMajorVersion() {
+            return 1;
+        }
+
+        @Override
+        public int getMinorVersion() {
+            return 0;
+        }
+
+        @Override
+        public boolean jdbcCompliant() {
+            return false;
+        }
+
+        @Override
+        public Logger getParentLogger() {
+            return Logger.getGlobal();
+        }
+    }
+
+    public interface Both extends Source, Sink {
+        @Override
+        default void close() {}
+    }
+
+    public static final class TwoKinds implements SourceFactory, SinkFactory {
+        @Override
+        public String name() {
+            return "both";
+        }
+
+        @Override
+        public Both open(Context context) {
+            throw new Fatal("never opened");
         }
     }
 }
