@@ -44,6 +44,7 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     private final AtomicBoolean closing = new AtomicBoolean();
     private final StageChannels channels;
     private final Set<TimedTask> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean hurried;
 
     RunningWorker(StageSettings settings, StageHandler handler, Consumer<RunningWorker> onClose) {
         this.settings = settings;
@@ -169,7 +170,17 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
     }
 
     @Override
+    public void drain() {
+        end();
+    }
+
+    @Override
     public void close() {
+        hurried = true;
+        end();
+    }
+
+    private void end() {
         boolean mayWait = !lane.onClientThread() && !inHandler.get();
         if (!closing.compareAndSet(false, true)) {
             if (mayWait) {
@@ -203,7 +214,7 @@ final class RunningWorker implements StageWorker, HandlerOwner, StageChannels.Ow
                                         + running.size());
             }
             if (!handlers.awaitTermination(HANDLERS_SECONDS - QUIET_SECONDS, TimeUnit.SECONDS)) {
-                while (patient && !running.stream().allMatch(TimedTask::isOver)) {
+                while ((patient || !hurried) && !running.stream().allMatch(TimedTask::isOver)) {
                     handlers.awaitTermination(WATCH_MS, TimeUnit.MILLISECONDS);
                 }
                 handlers.shutdownNow();

@@ -141,8 +141,8 @@ final class Opening {
         Duration drain = scope.timing().drain();
         Duration patience = Collections.max(List.of(drain, scope.document().spec().timeout()));
         if (stopped) {
-            // Turns have their own timeout.
-            if (pool == null && isOver(stoppedNanos, overlaps() ? patience : drain)) {
+            // Turns and the tasks of stages have their own time limits.
+            if (!overlaps() && isOver(stoppedNanos, drain)) {
                 abort();
             }
         } else if (opened instanceof Opener.Tasks tasks) {

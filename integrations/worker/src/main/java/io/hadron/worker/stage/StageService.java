@@ -6,6 +6,8 @@ import io.hadron.core.model.WorkSpec;
 import io.hadron.worker.context.Scope;
 import io.hadron.worker.host.PausableService;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -33,8 +35,29 @@ public final class StageService extends PausableService {
         return !scope.lowMemory();
     }
 
+    /** A resume does not wait for the tasks that began before the pause. */
     @Override
     protected void work() throws InterruptedException {
+        List<Thread> draining = new ArrayList<>(List.of(serve()));
+        while (!draining.isEmpty()) {
+            if (draining.getFirst().join(scope.timing().poll())) {
+                draining.removeFirst();
+            } else if (mayTake()) {
+                draining.add(serve());
+            }
+            attempts.interruptLate();
+        }
+        if (attempts.unusable().isPresent()) {
+            throw attempts.unusable().orElseThrow();
+        }
+    }
+
+    private boolean mayTake() throws InterruptedException {
+        return goesOn() && attempts.unusable().isEmpty();
+    }
+
+    /** Takes tasks until a pause or a stop. Returns the thread that waits for the running ones. */
+    private Thread serve() throws InterruptedException {
         StageWorker worker =
                 scope.client()
                         .stage(
@@ -45,21 +68,16 @@ public final class StageService extends PausableService {
                         .onError((what, error) ->
                                 scope.activity().mishap(new IllegalStateException(what, error)))
                         .handle(attempts);
-        Thread closing = Thread.ofVirtual().name("stage-close").unstarted(worker::close);
+        Thread closing = Thread.ofVirtual().name("stage-close").unstarted(worker::drain);
         try {
-            while (goesOn() && attempts.unusable().isEmpty() && !worker.await(Duration.ZERO)) {
+            while (mayTake() && !worker.await(Duration.ZERO)) {
                 attempts.interruptLate();
             }
         } finally {
-            // The client's close ignores interrupts while it waits for handlers.
+            // The client ignores interrupts while it waits for handlers.
             closing.start();
         }
-        while (!closing.join(scope.timing().poll())) {
-            attempts.interruptLate();
-        }
-        if (attempts.unusable().isPresent()) {
-            throw attempts.unusable().orElseThrow();
-        }
+        return closing;
     }
 
     /** The time of a task runs while it waits for a permit, so a low rate allows fewer tasks. */
