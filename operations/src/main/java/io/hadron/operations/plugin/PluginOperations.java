@@ -21,11 +21,11 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The work of {@code hadron plugin}. */
 public final class PluginOperations {
@@ -120,19 +120,29 @@ public final class PluginOperations {
                 document.spec().codes().stream().flatMap(code -> Stream.ofNullable(code.sha256())));
     }
 
-    /** Lists the plugins that have a version. An empty namespace stands for all. */
+    /**
+     * Lists the plugins; an empty namespace stands for all. The form is {@code missing} until the
+     * first push has ended.
+     */
     public static List<ObjectNode> list(Call call, String namespace) {
         List<Document> all = new Documents(call.admin(), namespace).all();
         return all.stream()
-                .filter(document ->
-                        document.kind() == Kind.PLUGIN && document.spec().sha256() != null)
+                .filter(document -> document.kind() == Kind.PLUGIN)
                 .sorted(Comparator.comparing(Document::namespace).thenComparing(Document::name))
                 .map(plugin -> row(call, plugin, all))
                 .toList();
     }
 
     private static ObjectNode row(Call call, Document plugin, List<Document> all) {
-        String current = Objects.requireNonNull(plugin.spec().sha256());
+        String current = plugin.spec().sha256();
+        if (current == null) {
+            call.say(
+                    "No push of "
+                            + plugin.name()
+                            + " has ended. Push it again, or remove it: hadron delete "
+                            + plugin.ref()
+                            + " --allow-data-loss");
+        }
         ObjectNode row =
                 head(plugin, current, PluginStore.types(plugin))
                         .put("form", "missing")
@@ -159,7 +169,7 @@ public final class PluginOperations {
         return row;
     }
 
-    private static ObjectNode head(Document plugin, String sha256, List<String> types) {
+    private static ObjectNode head(Document plugin, @Nullable String sha256, List<String> types) {
         ObjectNode node =
                 Json.object()
                         .put("namespace", plugin.namespace())

@@ -31,8 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -85,6 +84,18 @@ class PluginsTest {
         }
     }
 
+    private void publishUntil(String output, AtomicInteger numbers) {
+        await(
+                "the output " + output,
+                () -> {
+                    boolean arrived = tenant.values("out").contains(output);
+                    for (int i = 0; i < 10; i++) {
+                        publish("in", "n" + numbers.getAndIncrement());
+                    }
+                    return arrived;
+                });
+    }
+
     private ObjectNode listed() {
         return PluginOperations.list(pushes, tenant.name()).getFirst();
     }
@@ -96,25 +107,11 @@ class PluginsTest {
         List<Worker> workers = List.of(worker("w1"), worker("w2"));
         publish("in", "hold");
         await("a running task", () -> Files.exists(tenant.files().resolve("gate")));
-        AtomicBoolean enough = new AtomicBoolean();
-        CompletableFuture<Integer> load =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            int sent = 1;
-                            while (!enough.get()) {
-                                publish("in", "n" + sent++);
-                            }
-                            return sent;
-                        },
-                        Thread.ofVirtual()::start);
-        try {
-            await("the first version", () -> tenant.values("out").contains("aa"));
-            pushes.push("code", Pushes.jar("b", Samples.Stamp.class));
-            await("the second version", () -> tenant.values("out").contains("bb"));
-        } finally {
-            enough.set(true);
-        }
-        int sent = load.get();
+        AtomicInteger numbers = new AtomicInteger(1);
+        publishUntil("aa", numbers);
+        pushes.push("code", Pushes.jar("b", Samples.Stamp.class));
+        publishUntil("bb", numbers);
+        int sent = numbers.get();
         Files.delete(tenant.files().resolve("gate"));
 
         await("all outputs", () -> tenant.records("out").size() >= sent);
@@ -189,7 +186,12 @@ class PluginsTest {
         tenant.apply(PIPELINE);
         publish("in", "leak");
         Worker worker = worker("w1");
-        await("the parking", () -> worker.report().toString().contains("PARKED"));
+        await(
+                "the parking",
+                () -> {
+                    publish("in", "leak"); // the state lasts only until the handler opens again
+                    return worker.report().toString().contains("PARKED");
+                });
         assertThat(worker.report().work().getFirst().counters()).containsOnlyKeys("retried");
     }
 
@@ -211,6 +213,21 @@ class PluginsTest {
         assertThat(worker.report().work().getFirst().counters()).isEmpty();
         Files.writeString(tenant.secrets().resolve("crm-key"), "open-sesame");
         await("the output", () -> tenant.values("out").equals(List.of("yes")));
+    }
+
+    @Test
+    void anInterruptedFirstPushIsListedUntilTheNextOneMendsIt() {
+        assertThatThrownBy(() ->
+                        pushes.push(
+                                "code",
+                                Pushes.bytes("true"),
+                                _ -> {
+                                    throw new CancellationException();
+                                }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(listed().path("form").asText()).isEqualTo("missing");
+        pushes.push("code", Pushes.bytes("true"));
+        assertThat(listed().path("form").asText()).isEqualTo("program");
     }
 
     @Test
