@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the references of connectors and jobs, in the state after the change set. */
 final class WorkRelations {
+    private static final int NAMED_JOBS = 50;
+
     private final MetadataView state;
     private final PluginIndex plugins;
     private final Map<ObjectRef, PlannedChange> planned;
@@ -136,7 +138,17 @@ final class WorkRelations {
                                 + (all.size() == 1
                                         ? " needs it"
                                         : " and " + (all.size() - 1) + " more need it"),
-                        "first change or delete the connectors, and delete the jobs, also ended ones"));
+                        howToFree(all)));
+    }
+
+    private static String howToFree(SortedSet<ObjectRef> users) {
+        if (users.stream().anyMatch(user -> user.kind() != Kind.JOB)) {
+            return "first change or delete the connectors, and delete the jobs, also ended ones";
+        }
+        return "an ended job counts until its keep time has passed. To delete the jobs now, with their results: hadron delete "
+                + String.join(
+                        " ", users.stream().limit(NAMED_JOBS).map(ObjectRef::toString).toList())
+                + " --allow-data-loss";
     }
 
     private void checkStage(ObjectRef user, WorkSpec spec) {

@@ -159,11 +159,15 @@ public final class JobTasks implements TaskHandler {
                             ? "Task " + scope.scrub(task.id())
                             : "Step " + task.kind();
             String count = attempts == 1 ? "" : " " + attempts + " times";
+            String advice =
+                    cause instanceof OutOfMemoryError
+                            ? ". Give the workers more memory with HADRON_HEAP, or lower parallel."
+                            : "";
             end(
                     turn,
                     JobEnd.failed(
                             streams.nowMs(),
-                            step + " failed" + count + ": " + scope.describe(cause)));
+                            step + " failed" + count + ": " + scope.describe(cause) + advice));
         } else {
             turn.retry(task, cause);
         }
