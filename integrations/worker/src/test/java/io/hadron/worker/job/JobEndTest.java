@@ -39,11 +39,13 @@ class JobEndTest {
     private final Tenant tenant = CLUSTER.namespace();
     @AutoClose private final Jobs jobs = new Jobs(tenant);
     private final Semaphore gate = new Semaphore(0);
+    private final AtomicInteger hanging = new AtomicInteger();
     private final AtomicInteger interrupts = new AtomicInteger();
     private final List<String> calls = new CopyOnWriteArrayList<>();
 
     /** Swallows the interrupt, as careless code does. */
     private String untilInterrupted() {
+        hanging.incrementAndGet();
         try {
             new CountDownLatch(1).await();
         } catch (InterruptedException e) {
@@ -66,6 +68,7 @@ class JobEndTest {
                         code((input, _, _) -> input.equals("hang") ? untilInterrupted() : input));
         Job job = jobs.submit("midway", "'config': {'stream': 'requests'}");
         await(job, Phase.IN_PROGRESS, 5, 2, 2);
+        TestCluster.await("two running calls", () -> hanging.get() == 2);
 
         assertThat(job.cancel().json().path("state").asText()).isEqualTo("CANCELLED");
         awaitIdle(worker);
@@ -114,7 +117,7 @@ class JobEndTest {
         tenant.worker("w1", 2, search);
         tenant.worker("w2", 1, search);
         Job job = jobs.submit("search", "");
-        await(job, Phase.IN_PROGRESS, 3, 3, 0);
+        TestCluster.await("two running calls", () -> hanging.get() == 2);
 
         gate.release();
         assertThat(result(job)).isEqualTo("found");
@@ -138,6 +141,7 @@ class JobEndTest {
         Job second = jobs.submit("second", "'lock': 'db'");
         Job third = jobs.submit("third", "'lock': 'db'");
         await(first, Phase.IN_PROGRESS, 1, 1, 0);
+        TestCluster.await("its code", () -> calls.contains("+first"));
         Jobs.end(jobs.submit("other", "'lock': 'disk'"));
 
         first.cancel();
@@ -206,22 +210,23 @@ class JobEndTest {
                             return context.name().equals("slow") ? untilInterrupted() : input;
                         },
                         _ -> {
-                            throw new IllegalStateException("no sum");
+                            throw new OutOfMemoryError("no sum");
                         }));
         Job slow = jobs.submit("slow", "'timeout': '1s', 'attempts': 1");
 
         assertThat(error(jobs.submit("flood", "'output': 'out'"))).contains("10,000 records");
         assertThat(tenant.values("out")).isEmpty();
-        assertThat(error(jobs.submit("sum", ""))).contains("collect failed 3 times", "no sum");
+        assertThat(error(jobs.submit("sum", "")))
+                .contains("collect failed 3 times", "no sum", "HADRON_HEAP");
         assertThat(error(slow)).contains("timeout");
     }
 
     @Test
     void anEndedJobLeavesItsWorkersAndIsDeletedAfterItsKeep() throws Exception {
         jobs.files("a");
-        Worker worker = tenant.worker("w1", 1, code((input, _, _) -> input));
         Job kept = jobs.submit("kept", "");
         JobStreams brief = jobs.submit("brief", "'keep': '1s'").streams();
+        Worker worker = tenant.worker("w1", 1, code((input, _, _) -> input));
         Jobs.end(kept);
         TestCluster.await(
                 "the deletion", () -> jobs.admin().get("Job", tenant.name(), "brief").isEmpty());

@@ -81,30 +81,40 @@ class JobRunTest {
     @Test
     void sixRequestsOnThreeWorkersGiveEachWorkerTwo() throws Exception {
         jobs.requests(List.of("a", "b", "c", "d", "e", "f"));
-        // Each worker has slots for all tasks, and finds the job at another time.
+        List<String> even = List.of("w1", "w1", "w2", "w2", "w3", "w3");
+        List<String> takers = List.of();
+        // A worker that stalls for longer than the pause loses its share, so the pause grows.
+        for (int pauseMs = 125; pauseMs <= 8_000 && !takers.equals(even); pauseMs *= 4) {
+            takers = takersOfSixTasks(Duration.ofMillis(pauseMs));
+        }
+        assertThat(takers).isEqualTo(even);
+    }
+
+    /** Each worker has slots for all tasks, and finds the job at another time. */
+    private List<String> takersOfSixTasks(Duration pause) throws Exception {
         Timing fast = TestCluster.FAST;
-        Duration second = Duration.ofSeconds(1);
-        Timing unhurried =
+        Timing timing =
                 new Timing(
-                        second,
+                        pause,
                         fast.report(),
                         fast.lease(),
-                        second,
-                        second,
+                        pause,
+                        pause,
                         fast.firstRetry(),
                         fast.lastRetry(),
                         fast.drain());
         for (String name : List.of("w1", "w2", "w3")) {
-            tenant.worker(tenant.options(name).slots(6).timing(unhurried).factories(gated));
+            tenant.worker(tenant.options(name).slots(6).timing(timing).factories(gated));
         }
-        Job job = jobs.submit("six", "'config': {'stream': 'requests'}");
-
+        Job job = jobs.submit("six-" + pause.toMillis(), "'config': {'stream': 'requests'}");
         await(job, Phase.IN_PROGRESS, 6, 6, 0);
         gate.release(6);
         Jobs.end(job);
-        assertThat(tasks(job, false))
+        tenant.close();
+        return tasks(job, false).stream()
                 .map(task -> task.path("worker").asText())
-                .containsExactlyInAnyOrder("w1", "w1", "w2", "w2", "w3", "w3");
+                .sorted()
+                .toList();
     }
 
     @Test
