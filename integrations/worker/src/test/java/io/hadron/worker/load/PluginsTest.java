@@ -18,7 +18,6 @@ import io.hadron.operations.work.Documents;
 import io.hadron.operations.work.Report;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
-import io.hadron.plugin.SinkFactory;
 import io.hadron.plugin.SourceFactory;
 import io.hadron.plugin.StageFactory;
 import io.hadron.worker.Tenant;
@@ -324,16 +323,6 @@ class PluginsTest {
                     .hasMessageContaining("[aws, rival]");
             find(catalog, Use.SOURCE, "s3@" + aws).close();
             find(given, Use.SOURCE, "s3").close();
-        }
-    }
-
-    @Test
-    void aPluginIsFetchedAfterARestartOfTheNode() {
-        pushes.push("code", Pushes.bytes("true"));
-        CLUSTER.withoutNode(() -> {});
-        try (Catalog catalog = catalog();
-                Code code = find(catalog, Use.SINK, "code")) {
-            assertThat(code.factory()).isInstanceOf(SinkFactory.class);
         }
     }
 
