@@ -2,6 +2,7 @@ package io.hadron.worker.rate;
 
 import io.hadron.core.model.Owned;
 import io.hadron.operations.work.Document;
+import io.hadron.worker.context.CallClock;
 import io.hadron.worker.context.Scope;
 import io.hadron.worker.context.Site;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class Permits implements Site.Permit {
             return;
         }
         for (RateLimit limit : limits) {
-            limit.acquire();
+            CallClock.exclude(limit::acquire);
         }
     }
 }

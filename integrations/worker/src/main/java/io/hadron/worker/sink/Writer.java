@@ -4,9 +4,11 @@ import io.hadron.core.model.DurationText;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Sink;
 import io.hadron.plugin.Unusable;
+import io.hadron.worker.context.CallClock;
 import io.hadron.worker.context.Scope;
 import io.hadron.worker.rate.Permits;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 
 /** One of the {@code parallel} threads that call a sink. */
@@ -25,8 +27,8 @@ final class Writer {
     private final Session session;
     // An interrupt also ends the wait of a virtual thread on a socket.
     private final Thread thread = Thread.ofVirtual().name("worker-sink").unstarted(this::run);
+    private final CallClock clock = new CallClock();
     private Phase phase = Phase.IDLE;
-    private long sinceNanos;
 
     Writer(Scope scope, Sink sink, Session session) {
         this.scope = scope;
@@ -79,11 +81,12 @@ final class Writer {
     private Outputs write(Batch batch) throws Exception {
         Outputs outputs = new Outputs(scope);
         try {
-            var _ =
-                    Permits.prepaid(() -> {
+            Callable<Boolean> code =
+                    () -> {
                         sink.write(batch.messages(), outputs);
                         return true;
-                    });
+                    };
+            var _ = clock.time(() -> Permits.prepaid(code));
         } catch (Throwable e) {
             if (enter(Phase.IDLE) == Phase.LATE) {
                 throw late();
@@ -108,14 +111,14 @@ final class Writer {
     private synchronized Phase enter(Phase next) {
         Phase before = phase;
         phase = next;
-        sinceNanos = System.nanoTime();
+        clock.restart();
         var _ = Thread.interrupted();
         return before;
     }
 
     /** Interrupts a write at its timeout. Returns false if the code ignores that. */
     synchronized boolean enforceTimeout() {
-        Duration spent = Duration.ofNanos(System.nanoTime() - sinceNanos);
+        Duration spent = clock.used(System.nanoTime());
         if (phase == Phase.WRITING && spent.compareTo(timeout) > 0) {
             abort();
             return true;
@@ -126,7 +129,7 @@ final class Writer {
     /** True while a write lasts longer than this. */
     synchronized boolean isWritingFor(Duration time) {
         return phase == Phase.LATE
-                || (phase == Phase.WRITING && System.nanoTime() - sinceNanos > time.toNanos());
+                || (phase == Phase.WRITING && clock.used(System.nanoTime()).compareTo(time) > 0);
     }
 
     synchronized void stopWaiting() {
@@ -138,7 +141,7 @@ final class Writer {
     synchronized void abort() {
         if (phase == Phase.WRITING) {
             phase = Phase.LATE;
-            sinceNanos = System.nanoTime();
+            clock.restart();
         }
         thread.interrupt();
     }

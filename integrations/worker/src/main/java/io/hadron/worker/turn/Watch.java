@@ -1,6 +1,7 @@
 package io.hadron.worker.turn;
 
 import io.hadron.core.model.DurationText;
+import io.hadron.worker.context.CallClock;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
@@ -17,7 +18,7 @@ final class Watch {
     private final Thread thread = Thread.currentThread();
     private final Object interrupting = new Object();
     private final Duration timeout;
-    private volatile long aliveNanos = System.nanoTime();
+    private final CallClock clock = new CallClock();
     private volatile @Nullable Throwable stopped;
     private long stoppedNanos;
     private State state = State.RUNNING;
@@ -34,7 +35,11 @@ final class Watch {
         Throwable failure = null;
         try {
             requireRunning();
-            code.run();
+            var _ =
+                    clock.time(() -> {
+                        code.run();
+                        return true;
+                    });
         } catch (Throwable e) { // a missing class or a stack overflow fails only this task
             failure = e;
         }
@@ -57,7 +62,7 @@ final class Watch {
 
     void alive() {
         requireRunning();
-        aliveNanos = System.nanoTime();
+        clock.restart();
     }
 
     synchronized void stop(Throwable cause) {
@@ -95,7 +100,7 @@ final class Watch {
             return false;
         }
         if (stopped == null) {
-            if (Duration.ofNanos(nowNanos - aliveNanos).compareTo(timeout) > 0) {
+            if (clock.used(nowNanos).compareTo(timeout) > 0) {
                 stop(
                         new TimeoutException(
                                 "The turn took longer than its timeout of "
