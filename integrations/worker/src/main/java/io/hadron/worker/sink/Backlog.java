@@ -40,6 +40,7 @@ final class Backlog {
             new PriorityQueue<>((a, b) -> Long.signum(a.dueNanos() - b.dueNanos()));
     private final Map<Integer, Integer> freshInLane = new HashMap<>();
     private long freshBytes;
+    private long freshMemory;
     private long heldUntilNanos = System.nanoTime();
     private boolean ended;
 
@@ -47,6 +48,10 @@ final class Backlog {
         this.batching = batching;
         this.window = window;
         this.keyed = keyed;
+    }
+
+    Window window() {
+        return window;
     }
 
     void add(List<Held> messages) {
@@ -117,7 +122,7 @@ final class Backlog {
         long linger = TimeUnit.NANOSECONDS.convert(batching.linger());
         if (linger == 0 || isFull()) {
             linger = 0;
-        } else if (keyed || oldest.delivery().attempt() > 1) {
+        } else if (keyed || oldest.receipt().attempt() > 1) {
             linger = Math.min(linger, SHORT_LINGER_NANOS);
         }
         return linger - (nowNanos - oldest.sinceNanos());
@@ -125,8 +130,14 @@ final class Backlog {
 
     /** A lane without credit delivers nothing until its messages are written. */
     private boolean isFull() {
-        return fresh.size() >= Math.min(batching.records(), window.input())
-                || freshBytes >= batching.bytes()
+        if (fresh.size() >= batching.records() || freshBytes >= batching.bytes()) {
+            return true;
+        }
+        if (window.pulls()) {
+            return freshMemory >= window.bytes() / 2
+                    || freshInLane.getOrDefault(Held.RETRIED, 0) >= window.credit(Held.RETRIED);
+        }
+        return fresh.size() >= window.input()
                 || freshInLane.entrySet().stream()
                         .anyMatch(lane -> lane.getValue() >= window.credit(lane.getKey()));
     }
@@ -147,6 +158,7 @@ final class Backlog {
 
     private void count(Held message, int sign) {
         freshBytes += sign * message.bytes();
+        freshMemory += window.pulls() ? sign * Held.memory(message.message()) : 0;
         freshInLane.merge(message.lane(), sign, Integer::sum);
     }
 
@@ -180,7 +192,7 @@ final class Backlog {
             Set<Integer> lanes = new HashSet<>();
             Stream.concat(retries.stream().map(retry -> retry.batch().first()), fresh.stream())
                     .filter(message -> lanes.add(message.lane()))
-                    .forEach(message -> message.delivery().extend(Duration.ZERO));
+                    .forEach(message -> message.receipt().probe());
         });
     }
 

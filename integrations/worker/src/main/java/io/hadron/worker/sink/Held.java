@@ -1,6 +1,5 @@
 package io.hadron.worker.sink;
 
-import io.hadron.client.Delivery;
 import io.hadron.client.Message;
 import io.hadron.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
@@ -12,16 +11,28 @@ import org.jspecify.annotations.Nullable;
  * @param message the message as the sink sees it
  * @param lane the partition of the input, or {@link #RETRIED}. Each lane has its own credit
  */
-record Held(Delivery delivery, Message message, int lane, long bytes, long sinceNanos) {
+record Held(Receipt receipt, Message message, int lane, long bytes, long sinceNanos) {
     static final int RETRIED = -1;
 
-    static Held of(Delivery delivery, Message message, int lane) {
+    private static final int MESSAGE_OVERHEAD = 512;
+    private static final int HEADER_OVERHEAD = 96;
+
+    static Held of(Receipt receipt, Message message, int lane) {
+        return new Held(receipt, message, lane, size(message), System.nanoTime());
+    }
+
+    /** The bytes of a held message, with the objects around it. */
+    static long memory(Message message) {
+        return size(message) + MESSAGE_OVERHEAD + (long) HEADER_OVERHEAD * message.headers().size();
+    }
+
+    private static long size(Message message) {
         long bytes = size(message.keyBuffer()) + size(message.valueBuffer());
         for (RecordHeader header : message.headers()) {
             byte[] value = header.value();
             bytes += header.key().length() + (value == null ? 0L : value.length);
         }
-        return new Held(delivery, message, lane, bytes, System.nanoTime());
+        return bytes;
     }
 
     private static long size(@Nullable ByteBuffer buffer) {

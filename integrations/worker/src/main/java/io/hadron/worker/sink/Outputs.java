@@ -52,7 +52,7 @@ final class Outputs implements Emitter {
     /** Acks the batch. A failure leaves it in hand, unless it is a {@link Lost}. */
     void commit(Batch batch) {
         if (records.isEmpty()) {
-            batch.held().forEach(held -> held.delivery().ack());
+            batch.held().forEach(held -> held.receipt().ack());
             return;
         }
         AtomicBoolean acking = new AtomicBoolean();
@@ -62,7 +62,7 @@ final class Outputs implements Emitter {
                         records.forEach(record ->
                                 transaction.publish(scope.output().orElseThrow(), record));
                         acking.set(true);
-                        batch.held().forEach(held -> transaction.ack(held.delivery()));
+                        batch.held().forEach(held -> held.receipt().ackIn(transaction));
                     });
         } catch (HadronException e) {
             if (e instanceof HadronException.Invalid && !acking.get()) {

@@ -54,7 +54,7 @@ final class RetryRule {
                         && succeededNanos - batch.firstFailureNanos() > 0;
         boolean overdue =
                 nowNanos - batch.firstFailureNanos() >= timing.lastRetry().toNanos() * PATIENCE
-                        || (othersPass && crowded && batch.first().delivery().attempt() > PATIENCE);
+                        || (othersPass && crowded && batch.first().receipt().attempt() > PATIENCE);
         Duration delay = timing.backoff(batch.failures(), cause);
         if (cause instanceof Fatal || overdue) {
             // A sink that refuses everything is broken. It must not empty the stream at full speed.

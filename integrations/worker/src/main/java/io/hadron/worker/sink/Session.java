@@ -3,6 +3,7 @@ package io.hadron.worker.sink;
 import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.DeliveryBatch;
+import io.hadron.client.SubscriptionBuilder;
 import io.hadron.core.model.Owned;
 import io.hadron.plugin.Fatal;
 import io.hadron.worker.context.Scope;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
@@ -27,8 +29,8 @@ final class Session implements AutoCloseable {
     private final Backlog backlog;
     private final RetryRule rule;
     private final BooleanSupplier confirmed;
-    private final List<Consumer> consumers = new CopyOnWriteArrayList<>();
-    private final Set<Delivery> failing = new HashSet<>();
+    private final List<Runnable> closers = new CopyOnWriteArrayList<>();
+    private final Set<Receipt> failing = new HashSet<>();
     private volatile @Nullable Throwable failure;
     private volatile boolean ending;
     private volatile boolean stale;
@@ -41,21 +43,30 @@ final class Session implements AutoCloseable {
     }
 
     void subscribe(String stream, Owned group, int credit) {
-        Consumer consumer =
+        SubscriptionBuilder member =
                 scope.client()
                         .subscription(stream)
                         .group(scope.document().ownedName(group))
                         .member(scope.worker())
-                        .maxInFlight(credit)
-                        .onError(this::unsettled)
-                        .open();
-        consumers.add(consumer);
+                        .onError(this::unsettled);
+        if (group == Owned.INPUT && backlog.window().pulls()) {
+            PulledInput input = new PulledInput(member, backlog.window().bytes(), this::unsettled);
+            closers.add(input::close);
+            feed(input::next);
+        } else {
+            Consumer consumer = member.maxInFlight(credit).open();
+            closers.add(consumer::close);
+            feed(() -> admit(consumer.pollBatch(credit, LONG_POLL), group == Owned.TASKS));
+        }
+    }
+
+    private void feed(Callable<List<Held>> intake) {
         Thread.ofVirtual()
                 .name("worker-sink-intake")
                 .start(() -> {
                     try {
                         while (!ending) {
-                            admit(consumer.pollBatch(credit, LONG_POLL), group == Owned.TASKS);
+                            backlog.add(intake.call());
                         }
                     } catch (Throwable e) {
                         fail(e);
@@ -74,19 +85,20 @@ final class Session implements AutoCloseable {
         }
     }
 
-    private void admit(DeliveryBatch deliveries, boolean retried) {
+    private List<Held> admit(DeliveryBatch deliveries, boolean retried) {
         List<Held> held = new ArrayList<>(deliveries.size());
         for (Delivery delivery : deliveries) {
+            Receipt receipt = new Receipt.Pushed(delivery);
             try {
                 held.add(
                         retried
-                                ? Held.of(delivery, Retried.of(delivery), Held.RETRIED)
-                                : Held.of(delivery, delivery, delivery.partition()));
+                                ? Held.of(receipt, Retried.of(delivery), Held.RETRIED)
+                                : Held.of(receipt, delivery, delivery.partition()));
             } catch (Fatal e) {
                 delivery.reject(scope.describe(e));
             }
         }
-        backlog.add(held);
+        return held;
     }
 
     @Nullable Batch next() throws InterruptedException {
@@ -127,13 +139,13 @@ final class Session implements AutoCloseable {
             }
             case SPLIT -> batch.halves().forEach(half -> backlog.retry(half, verdict.delay()));
             case STEP_ASIDE -> {
-                first.delivery().nack(verdict.delay());
+                first.receipt().nack(verdict.delay());
                 scope.activity().mishap(cause);
                 left(first);
             }
             case PARK -> {
                 String reason = scope.describe(cause);
-                first.delivery().reject(reason);
+                first.receipt().reject(reason);
                 scope.activity().warn("parked " + first.message() + ": " + reason);
                 left(first);
             }
@@ -142,13 +154,13 @@ final class Session implements AutoCloseable {
 
     private synchronized void show(Held message, Throwable cause) {
         if (!stale) {
-            failing.add(message.delivery());
+            failing.add(message.receipt());
             scope.activity().retrying(this, cause);
         }
     }
 
     private synchronized void left(Held message) {
-        if (failing.remove(message.delivery()) && failing.isEmpty()) {
+        if (failing.remove(message.receipt()) && failing.isEmpty()) {
             scope.activity().recovered(this);
         }
     }
@@ -180,6 +192,6 @@ final class Session implements AutoCloseable {
 
     @Override
     public void close() {
-        consumers.forEach(Consumer::close);
+        closers.forEach(Runnable::run);
     }
 }

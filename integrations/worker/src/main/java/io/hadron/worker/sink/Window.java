@@ -9,13 +9,15 @@ import java.util.Objects;
  * The messages that a sink holds on one worker.
  *
  * @param input the credit on the input, which its partitions share
+ * @param bytes the memory for a {@link PulledInput}, which replaces the credit; 0 = none
  */
-record Window(int input, int partitions, int maxRecordSize) {
+record Window(int input, int partitions, int maxRecordSize, long bytes) {
     /** Hides the round trip of the acks from a fast sink. */
     private static final int AHEAD_OF_WRITER = 16;
 
     private static final int MOST = 100_000;
     private static final int RETRIED_SHARE = 4;
+    private static final int MOST_PULLED_BYTES = 32 << 20;
 
     /** Credit counts messages, so the window is sized for the largest that the input allows. */
     static Window of(Scope scope, Batching batching) {
@@ -26,7 +28,20 @@ record Window(int input, int partitions, int maxRecordSize) {
         long wanted =
                 spec.parallel()
                         * Math.max(Math.max(AHEAD_OF_WRITER, partitions), 2L * batching.records());
-        return new Window(scope.window((int) Math.min(wanted, MOST), largest), partitions, largest);
+        int credit = scope.window((int) Math.min(wanted, MOST), largest);
+        // Pulls are slower and join no transaction, so they serve only sinks that wait for large
+        // batches.
+        boolean pulls =
+                batching.linger().isPositive()
+                        && credit / partitions < batching.records()
+                        && spec.output() == null
+                        && !spec.keyOrdered();
+        return new Window(
+                credit, partitions, largest, pulls ? scope.window(MOST_PULLED_BYTES, 1) : 0);
+    }
+
+    boolean pulls() {
+        return bytes > 0;
     }
 
     int credit(int lane) {

@@ -31,7 +31,10 @@ class RetryRuleTest {
                                 new Class<?>[] {Delivery.class},
                                 (_, _, _) -> attempt);
         return new Batch(
-                Collections.nCopies(size, new Held(delivery, delivery, 0, 1, 0)), failures, 1);
+                Collections.nCopies(
+                        size, new Held(new Receipt.Pushed(delivery), delivery, 0, 1, 0)),
+                failures,
+                1);
     }
 
     @Test

@@ -161,6 +161,7 @@ class SinkServiceTest {
                     store(batch);
                 });
         connector.awaitLag(0);
+        await("the outputs", () -> tenant.values("out").size() >= 40);
         assertThat(tenant.values("out")).hasSize(40).doesNotHaveDuplicates();
         assertThat(
                         written.stream()
@@ -384,5 +385,24 @@ class SinkServiceTest {
         connector.publish(Stream.of(Event.record(null, new byte[size])));
         connector.awaitLag(0);
         assertThat(written).containsExactly("" + size);
+    }
+
+    @Test
+    void smallRecordsFillALargeBatchWhateverTheInputAllows() {
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        connector.apply("Stream", "in", "maxRecordSize: 100MiB");
+        connector.publishNumbers(1_001);
+        start(
+                "parallel: 1",
+                new Batching(1_000, 1 << 20, Duration.ofHours(1)),
+                (batch, _) -> {
+                    sizes.add(batch.size());
+                    if (batch.stream().anyMatch(message -> "0".equals(message.valueText()))) {
+                        throw new Fatal("Not the first.");
+                    }
+                });
+        connector.awaitLag(1);
+        assertThat(sizes).startsWith(1_000);
+        assertThat(connector.parked()).extracting(Message::valueText).containsExactly("0");
     }
 }
