@@ -2,15 +2,18 @@ package io.hadron.worker.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.hadron.client.Event;
 import io.hadron.plugin.Fatal;
 import io.hadron.plugin.RetryAfter;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpResponse;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to a request. */
@@ -34,15 +37,27 @@ final class Answer {
     }
 
     /** Throws {@link Fatal} if the body was larger than the caller's limit. */
-    Event record(byte @Nullable [] key, Address from) {
-        if (body == null) {
+    byte[] content(Address from, int limit) throws IOException {
+        byte[] content = body;
+        // Object stores send a file as it was stored, whatever the request accepts.
+        if (content != null
+                && content.length > 0
+                && head.headers().contains("content-encoding", "gzip", true)) {
+            try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(content))) {
+                byte[] unpacked = in.readNBytes(limit);
+                content = in.read() < 0 ? unpacked : null;
+            }
+        }
+        if (content == null) {
             throw new Fatal(
                     from
                             + " has accepted the call, but its answer is too large for the output. Raise the stream's maxRecordSize.");
         }
-        String type = head.headers().get("content-type");
-        Event record = Event.record(key, body);
-        return type == null ? record : record.header("content-type", type);
+        return content;
+    }
+
+    @Nullable String contentType() {
+        return head.headers().get("content-type");
     }
 
     /** A long body is left out, not cut: half of an echoed secret would escape the scrubber. */

@@ -23,6 +23,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -41,6 +43,12 @@ final class Connection implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 64 << 10;
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** A longer or slower body that nobody wants costs its connection. */
+    private static final int UNWANTED_BYTES = 64 << 10;
+
+    private static final int UNWANTED_MS = 1_000;
+    private static final int ECHO_MS = 10_000;
+
     private final SocketChannel channel;
     private final InputStream in;
     private final OutputStream out;
@@ -55,6 +63,7 @@ final class Connection implements AutoCloseable {
         Decoder() {
             super(
                     new HttpDecoderConfig()
+                            .setStrictLineParsing(false)
                             .setMaxHeaderSize(MAX_HEADER_BYTES)
                             .setMaxChunkSize(BUFFER_BYTES));
         }
@@ -101,62 +110,99 @@ final class Connection implements AutoCloseable {
         return socket;
     }
 
-    /** A body of the answer above the limit is not read. */
-    Answer exchange(ByteBuffer head, ByteBuffer body, int limit) throws IOException {
+    /**
+     * A body of the answer above the limit is left out. With a limit of 0, only the status counts.
+     */
+    Answer exchange(ByteBuffer head, ByteBuffer body, int limit)
+            throws IOException, InterruptedException {
         answering = false;
-        try {
-            send(head, body);
-        } catch (IOException e) {
-            // A server may refuse a large body and close before it has read it.
+        int sent = body.remaining();
+        if (head.remaining() + sent <= BUFFER_BYTES) {
+            send(head, body, buffer);
+            return receive(limit, 0);
+        }
+        // A server may answer before it has read a large body, and read no more until we do.
+        FutureTask<Boolean> sending =
+                new FutureTask<>(() -> {
+                    send(head, body, new byte[BUFFER_BYTES]);
+                    return true;
+                });
+        Thread.ofVirtual().name("worker-http-send").start(sending);
+        Answer answer = receive(limit, 2L * sent);
+        if (answer.isSuccess()) {
+            try {
+                sending.get();
+            } catch (ExecutionException e) {
+                throw new IOException("the server has not read the whole request", e.getCause());
+            }
+        } else {
             reusable = false;
-            Answer early = receive(limit);
-            if (early.isSuccess()) {
+        }
+        return answer;
+    }
+
+    private void send(ByteBuffer head, ByteBuffer body, byte[] chunk) throws IOException {
+        while (head.hasRemaining() || body.hasRemaining()) {
+            int ofHead = Math.min(head.remaining(), chunk.length);
+            int ofBody = Math.min(body.remaining(), chunk.length - ofHead);
+            head.get(chunk, 0, ofHead);
+            body.get(chunk, ofHead, ofBody);
+            out.write(chunk, 0, ofHead + ofBody);
+        }
+    }
+
+    /**
+     * Reads and drops up to {@code echo} further bytes, since closing could cut a request that the
+     * server still reads.
+     */
+    private Answer receive(int limit, long echo) throws IOException {
+        HttpResponse head = finalHead();
+        boolean wanted = limit > 0 && head.status().code() / 100 == 2;
+        int kept = wanted ? limit : UNWANTED_BYTES;
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        long size = 0;
+        try {
+            channel.socket().setSoTimeout(wanted ? 0 : echo > 0 ? ECHO_MS : UNWANTED_MS);
+            for (boolean last = false; !last; ) {
+                if (!(next() instanceof HttpContent part)) {
+                    throw new ProtocolException("the answer has no end");
+                }
+                int count = part.content().readableBytes();
+                size += count;
+                if (size <= kept) {
+                    part.content().readBytes(body, count);
+                }
+                last = part instanceof LastHttpContent;
+                part.release();
+                if (size > kept + echo) {
+                    reusable = false;
+                    return new Answer(head, null);
+                }
+            }
+            channel.socket().setSoTimeout(0);
+        } catch (IOException e) {
+            if (wanted) {
                 throw e;
             }
-            return early;
+            reusable = false;
+            return new Answer(head, null);
         }
-        return receive(limit);
+        // A surplus answer must not pass for that of the next request.
+        reusable &=
+                HttpUtil.isKeepAlive(head)
+                        && parser.inboundMessages().isEmpty()
+                        && !decoder.hasRest();
+        usedNanos = System.nanoTime();
+        return new Answer(head, size <= kept ? body.toByteArray() : null);
     }
 
-    private void send(ByteBuffer head, ByteBuffer body) throws IOException {
-        while (head.hasRemaining() || body.hasRemaining()) {
-            int ofHead = Math.min(head.remaining(), buffer.length);
-            int ofBody = Math.min(body.remaining(), buffer.length - ofHead);
-            head.get(buffer, 0, ofHead);
-            body.get(buffer, ofHead, ofBody);
-            out.write(buffer, 0, ofHead + ofBody);
-        }
-    }
-
-    private Answer receive(int limit) throws IOException {
-        HttpResponse head = null;
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private HttpResponse finalHead() throws IOException {
         while (true) {
             HttpObject part = next();
-            try {
-                if (part instanceof HttpResponse response) {
-                    head = response.status().code() < 200 ? null : response;
-                }
-                if (head != null && part instanceof HttpContent content) {
-                    int size = content.content().readableBytes();
-                    if (size > limit - body.size()) {
-                        reusable = false;
-                        return new Answer(head, null);
-                    }
-                    content.content().readBytes(body, size);
-                    if (part instanceof LastHttpContent) {
-                        // A surplus answer must not pass for that of the next request.
-                        reusable &=
-                                HttpUtil.isKeepAlive(head)
-                                        && parser.inboundMessages().isEmpty()
-                                        && !decoder.hasRest();
-                        usedNanos = System.nanoTime();
-                        return new Answer(head, body.toByteArray());
-                    }
-                }
-            } finally {
-                ReferenceCountUtil.release(part);
+            if (part instanceof HttpResponse head && head.status().code() >= 200) {
+                return head;
             }
+            ReferenceCountUtil.release(part);
         }
     }
 

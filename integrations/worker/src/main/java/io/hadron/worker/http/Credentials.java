@@ -1,5 +1,6 @@
 package io.hadron.worker.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.plugin.Context;
@@ -13,6 +14,8 @@ import java.security.cert.CertificateFactory;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -35,6 +38,11 @@ final class Credentials {
                     "expect",
                     "upgrade",
                     "idempotency-key");
+
+    /** The last word of a header that grants access. Other headers may hold common words. */
+    private static final Pattern TOKEN =
+            Pattern.compile(
+                    "(?im)^[\\w.-]*(?:auth|key|token|secret|password|cookie)[\\w.-]*:.* (\\S{8,})$");
 
     /** Calls within this time share one read of the files, which costs more than a call. */
     private static final long SHARED_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -65,6 +73,20 @@ final class Credentials {
             readNanos = now;
         }
         return headers;
+    }
+
+    /**
+     * Hides the tokens that a server echoes, since the readers of a stream have no right to them.
+     */
+    byte[] masked(byte[] body) {
+        byte[] clean = body;
+        for (Matcher token = TOKEN.matcher(headers()); token.find(); ) {
+            String text = new String(clean, ISO_8859_1);
+            if (text.contains(token.group(1))) {
+                clean = text.replace(token.group(1), "***").getBytes(ISO_8859_1);
+            }
+        }
+        return clean;
     }
 
     private String header(String name) {

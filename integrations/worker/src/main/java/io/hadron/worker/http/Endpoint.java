@@ -1,5 +1,6 @@
 package io.hadron.worker.http;
 
+import io.hadron.client.Event;
 import io.hadron.plugin.Context;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +48,7 @@ final class Endpoint implements AutoCloseable {
      * Sends a request that may be repeated.
      *
      * @param headers whole header lines
-     * @param limit the most bytes that are read of the answer's body
+     * @param limit the largest body of a successful answer; 0 = only its status counts
      */
     Answer call(CharSequence headers, ByteBuffer body, int limit)
             throws IOException, InterruptedException {
@@ -79,6 +80,12 @@ final class Endpoint implements AutoCloseable {
                 }
             }
         }
+    }
+
+    Event record(byte @Nullable [] key, Answer answer, int limit) throws IOException {
+        Event record = Event.record(key, credentials.masked(answer.content(address, limit)));
+        String type = answer.contentType();
+        return type == null ? record : record.header("content-type", type);
     }
 
     private @Nullable Connection reuse() {

@@ -42,7 +42,7 @@ final class HttpSource implements Source {
         if (!answer.isSuccess()) {
             throw answer.failure(endpoint.address());
         }
-        Event record = answer.record(key, endpoint.address());
+        Event record = endpoint.record(key, answer, out.maxRecordSize());
         byte[] hash =
                 HexFormat.of()
                         .formatHex(MessageDigest.getInstance("SHA-256").digest(record.value()))

@@ -22,8 +22,7 @@ final class Webhook implements Sink {
     private static final Pattern ATTRIBUTE = Pattern.compile("ce_[a-z0-9]+");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-    /** A longer answer that nobody wants costs its connection. */
-    private static final int UNWANTED_BYTES = 64 << 10;
+    private static final String DEFAULT_NAMESPACE = "default/";
 
     private final Endpoint endpoint;
     private final String connector;
@@ -51,11 +50,7 @@ final class Webhook implements Sink {
             ByteBuffer body =
                     Objects.requireNonNullElseGet(
                             message.valueBuffer(), () -> ByteBuffer.allocate(0));
-            Answer answer =
-                    endpoint.call(
-                            headers(message, body.remaining()),
-                            body,
-                            Math.max(wanted, UNWANTED_BYTES));
+            Answer answer = endpoint.call(headers(message, body.remaining()), body, wanted);
             if (ABOUT_THE_RECORD.contains(answer.status())) {
                 throw new Fatal(
                         endpoint.address()
@@ -69,7 +64,7 @@ final class Webhook implements Sink {
                 throw answer.failure(endpoint.address());
             }
             if (wanted > 0) {
-                out.emit(answer.record(message.key(), endpoint.address()));
+                out.emit(endpoint.record(message.key(), answer, wanted));
             }
         }
     }
@@ -83,7 +78,7 @@ final class Webhook implements Sink {
         StringBuilder lines =
                 new StringBuilder(160)
                         .append("Idempotency-Key: ")
-                        .append(message.stream())
+                        .append(shortName(message.stream()))
                         .append('/')
                         .append(message.partition())
                         .append('/')
@@ -100,6 +95,12 @@ final class Webhook implements Sink {
             }
         }
         return lines;
+    }
+
+    private static String shortName(String stream) {
+        return stream.startsWith(DEFAULT_NAMESPACE)
+                ? stream.substring(DEFAULT_NAMESPACE.length())
+                : stream;
     }
 
     /** Follows the binary mode of CloudEvents over HTTP. */

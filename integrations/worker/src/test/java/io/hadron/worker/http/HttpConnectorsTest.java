@@ -3,6 +3,7 @@ package io.hadron.worker.http;
 import static io.hadron.worker.TestCluster.await;
 import static io.hadron.worker.http.Receiver.CLOSE;
 import static io.hadron.worker.http.Receiver.answer;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
@@ -16,12 +17,14 @@ import io.hadron.worker.Worker;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +94,7 @@ class HttpConnectorsTest {
                         "Content-Type: application/json",
                         "ce-type: paid",
                         "ce-note: a%0D%0Ab");
-        assertThat(receiver.connections).hasValue(1);
+        assertThat(receiver.connections).hasValueLessThan(receiver.requests.size());
         assertThat(connector.parked()).isEmpty();
     }
 
@@ -162,18 +165,23 @@ class HttpConnectorsTest {
                 "chunked", "hinted", "old", "closed", "twice", "cut", "garbage", "silent");
         start("", HOOK + "parallel: 1, output: out, timeout: 1s");
         connector.awaitLag(0);
+        await("the outputs", () -> tenant.values("out").size() >= first.size());
         assertThat(tenant.values("out")).containsExactlyInAnyOrderElementsOf(first.keySet());
     }
 
     @Test
-    void anEndlessAnswerIsNotReadAndAnEarlyRefusalIs() throws Exception {
+    void theStatusCountsAlsoIfItComesEarlyOrItsBodyNeverEnds() throws Exception {
         receiver.answers =
                 request ->
-                        request.body().isEmpty()
-                                ? answer("413 Large", "") + CLOSE
-                                : "HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(100_000);
+                        switch (request.body()) {
+                            case "" -> answer("413 Large", "") + Receiver.STALL;
+                            case "cut" -> "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx" + CLOSE;
+                            case "lf" -> "HTTP/1.1 200 OK\nContent-Length: 0\n\n";
+                            case "open" -> "HTTP/1.1 200 OK\r\n\r\n";
+                            default -> "HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(200_000);
+                        };
         connector.apply("Stream", "in", "maxRecordSize: 8MiB");
-        connector.publish("small", "x".repeat(8 << 20));
+        connector.publish("small", "cut", "lf", "open", "x".repeat(20_000), "x".repeat(8 << 20));
         start("", HOOK);
         connector.awaitLag(0);
         assertThat(connector.parked())
@@ -225,7 +233,7 @@ class HttpConnectorsTest {
         connector.awaitMembers(3);
         long begun = System.nanoTime();
         connector.publishNumbers(130);
-        await("all calls", () -> receiver.requests.size() == 260);
+        await("all calls", () -> receiver.requests.size() >= 260);
         assertThat(receiver.requests.stream().filter(request -> request.nanos() - begun < 1e9))
                 .hasSizeLessThanOrEqualTo(220);
         connector.awaitWork(worker, work -> work.throttledMs() > 0);
@@ -255,5 +263,22 @@ class HttpConnectorsTest {
         assertThat(tenant.values("out")).containsExactly("a", "b", "a");
         assertThat(tenant.records("out").getFirst().contentType()).isEqualTo("text/plain");
         assertThat(receiver.requests.getFirst().head()).contains("GET /v1/prices HTTP/1.1");
+    }
+
+    @Test
+    void anAnswerIsUnpackedAndItsEchoOfATokenIsMasked() throws Exception {
+        secret("token", "Bearer hidden-token");
+        secret("type", "text/plain");
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write("hidden-token as text/plain".getBytes(ISO_8859_1));
+        }
+        receiver.answers =
+                _ -> answer("200 OK\r\nContent-Encoding: gzip", packed.toString(ISO_8859_1));
+        connector.publish("a");
+        start("secrets: {authorization: token, accept: type}", HOOK + "output: out");
+        connector.awaitLag(0);
+        await("the output", () -> !tenant.values("out").isEmpty());
+        assertThat(tenant.values("out")).containsExactly("*** as text/plain");
     }
 }

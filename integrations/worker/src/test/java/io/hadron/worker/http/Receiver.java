@@ -1,5 +1,6 @@
 package io.hadron.worker.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -11,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +23,10 @@ import java.util.function.Function;
  * its connection.
  */
 final class Receiver implements AutoCloseable {
-    static final String CLOSE = "\0";
+    static final String CLOSE = "<close>";
+
+    /** Ends an answer after which the server neither reads nor closes. */
+    static final String STALL = "<stall>";
 
     record Request(List<String> head, String body, long nanos) {}
 
@@ -50,7 +55,7 @@ final class Receiver implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    private boolean serve(Socket socket) throws IOException {
+    private boolean serve(Socket socket) throws IOException, InterruptedException {
         try (socket) {
             BufferedReader in =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
@@ -72,7 +77,11 @@ final class Receiver implements AutoCloseable {
                 Request request = new Request(head, body.toString(), System.nanoTime());
                 requests.add(request);
                 answer = answers.apply(request);
-                socket.getOutputStream().write(answer.replace(CLOSE, "").getBytes(UTF_8));
+                socket.getOutputStream()
+                        .write(answer.replace(CLOSE, "").replace(STALL, "").getBytes(ISO_8859_1));
+                if (answer.endsWith(STALL)) {
+                    new CountDownLatch(1).await();
+                }
             }
             return true;
         }

@@ -60,6 +60,7 @@ class TypesGuideTest {
                 await("the call", () -> !receiver.requests.isEmpty());
             }
             assertThat(receiver.of("hello").getFirst().head())
+                    .anyMatch(line -> line.matches("Idempotency-Key: events/0/\\d+"))
                     .contains(
                             "POST /v1/events HTTP/1.1",
                             "Content-Type: text/plain",
