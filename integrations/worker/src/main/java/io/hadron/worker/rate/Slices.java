@@ -63,7 +63,9 @@ final class Slices {
 
     /** Uses one call of the present slice. Calls that were saved up would come as a burst. */
     boolean tryCall(long nowNanos) {
-        if (used == size || nowNanos - takenNanos > SLICE_NANOS) {
+        // At a low rate, a short stall must not cost the whole interval.
+        if (used == size
+                || nowNanos - takenNanos > Math.max((double) SLICE_NANOS, nanosPerCall / 10)) {
             return false;
         }
         used++;

@@ -48,4 +48,11 @@ class SlicesTest {
         assertThat(slices.tryCall(1)).isTrue();
         assertThat(slices.tryCall(SECOND)).isFalse();
     }
+
+    @Test
+    void theCallOfALowRateOutlastsAStall() {
+        Slices slices = new Slices(0.01);
+        assertThat(slices.take(1, 1, 0)).hasSeconds(100);
+        assertThat(slices.tryCall(5 * SECOND)).isTrue();
+    }
 }
