@@ -1,5 +1,6 @@
 package io.hadron.worker;
 
+import static io.hadron.worker.TestCluster.FAST;
 import static io.hadron.worker.TestCluster.await;
 
 import io.hadron.client.Event;
@@ -10,7 +11,9 @@ import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.connector.ConnectorOrders;
 import io.hadron.operations.work.Report;
+import io.hadron.worker.context.Timing;
 import io.hadron.worker.load.Pushes;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -90,5 +93,18 @@ public record OneConnector(Tenant tenant) {
 
     public void awaitError(Worker worker, Report.Health health, String text) {
         awaitWork(worker, work -> work.health() == health && work.error().contains(text));
+    }
+
+    /** A sink parks a record that has failed for sixty times this delay. */
+    public static Timing withLastRetry(Duration last) {
+        return new Timing(
+                FAST.poll(),
+                FAST.report(),
+                FAST.lease(),
+                FAST.spread(),
+                FAST.slotWait(),
+                Duration.ofMillis(2),
+                last,
+                FAST.drain());
     }
 }

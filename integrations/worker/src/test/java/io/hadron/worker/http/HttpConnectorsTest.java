@@ -1,5 +1,6 @@
 package io.hadron.worker.http;
 
+import static io.hadron.worker.OneConnector.withLastRetry;
 import static io.hadron.worker.TestCluster.await;
 import static io.hadron.worker.http.Receiver.CLOSE;
 import static io.hadron.worker.http.Receiver.answer;
@@ -21,6 +22,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -57,7 +59,12 @@ class HttpConnectorsTest {
                         + "/v1', "
                         + account);
         connector.apply(spec);
-        return tenant.worker("w", 2);
+        return patientWorker();
+    }
+
+    private Worker patientWorker() {
+        return tenant.worker(
+                tenant.options("w").slots(2).timing(withLastRetry(Duration.ofSeconds(2))));
     }
 
     private void secret(String name, String text) throws IOException {
@@ -200,7 +207,7 @@ class HttpConnectorsTest {
         connector.apply("Account", "a", right);
         connector.apply(HOOK);
         connector.publish("a");
-        Worker worker = tenant.worker("w", 1);
+        Worker worker = patientWorker();
         connector.awaitError(worker, Report.Health.RETRYING, "give the Account the secret ca");
         connector.apply(
                 "Account", "a", secureEndpoint(folder, "other.test") + ", secrets: {ca: ca.pem}");
