@@ -25,11 +25,11 @@ final class Webhook implements Sink {
     private static final String DEFAULT_NAMESPACE = "default/";
 
     private final Endpoint endpoint;
-    private final String connector;
+
     private final String contentType;
 
     Webhook(Context context) {
-        connector = context.name();
+
         contentType = context.config().text("contentType", "");
         if (!Credentials.isHeaderValue(contentType)) {
             throw new Unusable(
@@ -57,8 +57,7 @@ final class Webhook implements Sink {
                                 + " answered "
                                 + answer.status()
                                 + answer.quotation()
-                                + ". Once it accepts the record, run: hadron connector retry "
-                                + connector);
+                                + ". Once it accepts the record, run hadron connector retry.");
             }
             if (!answer.isSuccess()) {
                 throw answer.failure(endpoint.address());
