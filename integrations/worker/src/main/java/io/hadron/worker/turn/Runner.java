@@ -35,6 +35,7 @@ final class Runner {
     private volatile @Nullable Attempt attempt;
     private boolean waiting = true;
     private boolean abandoned;
+    private long subscribedNanos;
 
     /** The time since the last ack, in which the next task may have lain in the subscription. */
     private long unattendedNanos;
@@ -61,6 +62,7 @@ final class Runner {
             // A full worker queues for a slot without a subscription, so that it holds no task
             // back.
             if (slots.hasFree() || acquire(Long.MAX_VALUE)) {
+                subscribedNanos = System.nanoTime();
                 Consumer opened = queue.subscribe(this::subscriptionFailed);
                 consumer = opened;
                 pool.subscribed();
@@ -130,6 +132,10 @@ final class Runner {
     }
 
     private boolean mayBegin(long sinceNanos) {
+        // A task may have lain in the socket during a freeze, and belong to another worker by now.
+        if (pool.frozeSince(subscribedNanos)) {
+            return false;
+        }
         try {
             return (System.nanoTime() - sinceNanos < FRESH_NANOS || !queue.isPaused())
                     && pool.mayTake();

@@ -23,6 +23,7 @@ public final class TaskPool {
     private final TaskHandler handler;
     private final Slots slots;
     private final int limit;
+    private final Freezes freezes = new Freezes(System.nanoTime());
 
     /** Includes abandoned runners, so that code that hangs cannot collect threads without end. */
     private final Set<Runner> threads = ConcurrentHashMap.newKeySet();
@@ -71,6 +72,7 @@ public final class TaskPool {
 
     /** Extends leases, enforces timeouts and follows the memory. Never blocks. */
     public void tick(long nowNanos) {
+        freezes.tick(nowNanos);
         for (Runner runner : runners) {
             runner.tick(nowNanos);
             if (!mayTake()) {
@@ -88,6 +90,10 @@ public final class TaskPool {
 
     public boolean hasThreads() {
         return !threads.isEmpty();
+    }
+
+    boolean frozeSince(long nanos) {
+        return freezes.anyBetween(nanos, System.nanoTime());
     }
 
     boolean mayTake() {
@@ -178,7 +184,7 @@ public final class TaskPool {
                             new IllegalStateException(
                                     "A turn ignores its interrupt, and still occupies a thread of worker "
                                             + scope.worker()
-                                            + ". If this lasts, restart the worker, and give the code's calls a timeout."));
+                                            + ". It may be waiting for the cluster. If this lasts, restart the worker, and give the code's calls a timeout."));
         }
     }
 
