@@ -11,6 +11,14 @@ public interface Network {
     /** Resets the open connections between two nodes. */
     void reset(int one, int other);
 
+    /**
+     * Returns an index for a client's process, which faults take in place of a node's. It applies
+     * to connections that are opened after the first call.
+     */
+    default int client(long pid) {
+        throw new UnsupportedOperationException("only proxies tell clients apart");
+    }
+
     /** Ends all faults. */
     void heal();
 

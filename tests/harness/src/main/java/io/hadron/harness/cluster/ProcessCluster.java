@@ -195,12 +195,19 @@ public final class ProcessCluster implements StartableCluster, Network {
 
     @Override
     public void reset(int one, int other) {
-        if (one != Way.OUTSIDE) {
+        if (one > Way.OUTSIDE) {
             proxies.get(one).values().forEach(proxy -> proxy.reset(other));
         }
-        if (other != Way.OUTSIDE) {
+        if (other > Way.OUTSIDE) {
             proxies.get(other).values().forEach(proxy -> proxy.reset(one));
         }
+    }
+
+    @Override
+    public int client(long pid) {
+        int index = Way.OUTSIDE - Math.toIntExact(pid);
+        owners.isNow(index, pid);
+        return index;
     }
 
     @Override
