@@ -42,11 +42,32 @@
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- The operations bring a newer version. -->
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-annotations</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- Started as processes; called only for certificates and keys. -->
       <groupId>io.hadron</groupId>
       <artifactId>hadron-server</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Started as worker processes. -->
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-cli</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-plugin-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-operations</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The list of all scenarios. */
 public final class Catalog {
     /** The scenarios of a short run, which take only seconds and find most failures. */
-    public static final List<String> SHORT = List.of("F06", "F26", "F61", "F76", "F80");
+    public static final List<String> SHORT = List.of("F06", "F26", "F61", "F76", "F80", "F104");
 
     /** The scenarios that also work in containers, since they only kill, suspend and stop nodes. */
     private static final Set<String> IN_CONTAINERS =
@@ -39,6 +39,7 @@ public final class Catalog {
         all.addAll(TransactionScenarios.all());
         all.addAll(OutTableScenarios.all());
         all.addAll(PipelineScenarios.all());
+        all.addAll(WorkerFaults.all());
         all.sort(Comparator.comparingInt(scenario -> Integer.parseInt(scenario.id().substring(1))));
         return List.copyOf(all);
     }

@@ -79,7 +79,8 @@ public final class Lengths {
                     round("F100", 20, 100),
                     round("F101", 10, 0),
                     round("F102", 60, 0),
-                    round("F103", 166, 0));
+                    round("F103", 166, 0),
+                    round("F104", 35, 10));
 
     private Lengths() {}
 

@@ -152,13 +152,16 @@ public final class Stage implements AutoCloseable {
 
     /** Returns the leader of a random partition of the workload. */
     public Node leader() throws InterruptedException {
-        int partition = trial.random().nextInt(spec.partitions());
+        return leader(WorkloadSpec.STREAM, trial.random().nextInt(spec.partitions()));
+    }
+
+    Node leader(String stream, int partition) throws InterruptedException {
         int[] leader = {ClusterView.NOBODY};
         boolean found =
                 await(
                         HEALED_WITHIN,
                         () -> {
-                            leader[0] = view().leader(WorkloadSpec.STREAM, partition);
+                            leader[0] = view().leader(stream, partition);
                             return leads(leader[0]);
                         });
         if (!found) {

@@ -71,7 +71,7 @@ public final class Aftermath {
     /** Reads all records and dead letters and adds them to the history. */
     public void record(History history) {
         Map<Integer, List<Observation.FinalRecord>> records = new HashMap<>();
-        for (Message message : everything(WorkloadSpec.STREAM)) {
+        for (Message message : everything(client, WorkloadSpec.STREAM)) {
             records.computeIfAbsent(message.partition(), p -> new ArrayList<>())
                     .add(
                             new Observation.FinalRecord(
@@ -91,7 +91,7 @@ public final class Aftermath {
 
     private void recordGroup(History history) {
         Map<Integer, List<Observation.DeadLetter>> letters = new HashMap<>();
-        for (Message letter : everything(WorkloadSpec.DEAD)) {
+        for (Message letter : everything(client, WorkloadSpec.DEAD)) {
             letters.computeIfAbsent(number(letter, "hadron-dl-partition"), p -> new ArrayList<>())
                     .add(
                             new Observation.DeadLetter(
@@ -112,7 +112,7 @@ public final class Aftermath {
     }
 
     /** Returns all records of a stream, up to its committed end. */
-    private List<Message> everything(String stream) {
+    public static List<Message> everything(HadronClient client, String stream) {
         List<Message> found = new ArrayList<>();
         List<PartitionOffsets> ends = client.admin().offsets(stream, StartAt.latest());
         long deadline = System.nanoTime() + DEADLINE_NANOS;
