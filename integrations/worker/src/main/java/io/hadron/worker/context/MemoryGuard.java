@@ -1,5 +1,6 @@
 package io.hadron.worker.context;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 
@@ -13,8 +14,13 @@ public final class MemoryGuard {
     /** The messages that one subscription holds may fill this part of the heap. */
     private static final int WINDOWS_IN_HEAP = 4;
 
+    private static final int MOST_HALVINGS = 5;
+    private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     private final DoubleSupplier use;
     private volatile boolean low;
+    private volatile int halvings;
+    private long calmSinceNanos;
 
     /** The supplier gives the used share of the memory, from 0 to 1. */
     public MemoryGuard(DoubleSupplier use) {
@@ -25,8 +31,26 @@ public final class MemoryGuard {
     public synchronized boolean check() {
         boolean before = low;
         low = use.getAsDouble() > (before ? RESUME_AT : PAUSE_ABOVE);
+        if (low && !before) {
+            halvings = Math.min(MOST_HALVINGS, halvings + 1);
+        }
+        long now = System.nanoTime();
+        if (low) {
+            calmSinceNanos = now;
+        } else if (halvings > 0 && now - calmSinceNanos > CALM_NANOS) {
+            halvings--;
+            calmSinceNanos = now;
+        }
         notifyAll();
         return low != before;
+    }
+
+    /**
+     * The heap for which windows are sized. Each pause halves it, or the windows of several sinks
+     * would fill the memory again at once.
+     */
+    long trusted(long heapBytes) {
+        return heapBytes >> halvings;
     }
 
     public boolean isLow() {

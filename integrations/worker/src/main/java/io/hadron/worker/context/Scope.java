@@ -128,7 +128,8 @@ public final class Scope implements AutoCloseable {
 
     /** The credit for a subscription: at least 1, and at most the wanted one. */
     public int window(int wanted, int maxRecordSize) {
-        return MemoryGuard.window(wanted, maxRecordSize, Runtime.getRuntime().maxMemory());
+        return MemoryGuard.window(
+                wanted, maxRecordSize, site.memory().trusted(Runtime.getRuntime().maxMemory()));
     }
 
     /** The limit of a {@link #stream}, in bytes. */

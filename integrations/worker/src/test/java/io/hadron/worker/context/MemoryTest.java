@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,5 +54,13 @@ class MemoryTest {
     private static void write(Path root, String file, String text) throws IOException {
         Files.createDirectories(root.resolve(file).getParent());
         Files.writeString(root.resolve(file), text);
+    }
+
+    @Test
+    void eachPauseHalvesTheWindows() {
+        MemoryGuard pausing =
+                new MemoryGuard(DoubleStream.of(0.5, 0.9, 0.9, 0.5, 0.9).iterator()::nextDouble);
+        assertThat(Stream.generate(pausing::check).limit(5).map(_ -> pausing.trusted(128)))
+                .containsExactly(128L, 64L, 64L, 64L, 32L);
     }
 }
