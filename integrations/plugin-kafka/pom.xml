@@ -101,6 +101,12 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/${project.artifactId}.jar</outputFile>
+              <artifactSet>
+                <excludes>
+                  <!-- Netty's BOM gives its native libraries the scope runtime, even below a test dependency. -->
+                  <exclude>io.netty:*</exclude>
+                </excludes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
