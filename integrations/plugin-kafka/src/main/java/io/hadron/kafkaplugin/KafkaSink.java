@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Writes records with their keys, headers and timestamps, and waits for all replicas in sync. */
@@ -59,6 +62,7 @@ final class KafkaSink implements Sink {
     private int send(KafkaProducer<byte[], byte[]> producer, List<Message> batch)
             throws ExecutionException, InterruptedException {
         List<Future<RecordMetadata>> receipts = new ArrayList<>();
+        double mostSplits = splits(producer) + batch.size();
         for (Message message : batch) {
             ProducerRecord<byte[], byte[]> record =
                     new ProducerRecord<>(
@@ -75,11 +79,10 @@ final class KafkaSink implements Sink {
                 break;
             }
         }
-        producer.flush();
         ExecutionException failure = null;
         for (Future<RecordMetadata> receipt : receipts) {
             try {
-                receipt.get();
+                await(producer, receipt, mostSplits);
             } catch (ExecutionException e) {
                 // The neighbours of an invalid record fail too, but without the broker's reason.
                 if (failure == null || !(failure.getCause() instanceof ApiException)) {
@@ -91,6 +94,31 @@ final class KafkaSink implements Sink {
             throw failure;
         }
         return receipts.size();
+    }
+
+    /**
+     * The producer splits a batch that is too large for the topic. It does so without end if a
+     * small record fits beside the large one, so the worker must halve the batch instead.
+     */
+    private static void await(KafkaProducer<?, ?> producer, Future<?> receipt, double mostSplits)
+            throws ExecutionException, InterruptedException {
+        while (true) {
+            try {
+                receipt.get(100, TimeUnit.MILLISECONDS);
+                return;
+            } catch (TimeoutException e) {
+                if (splits(producer) > mostSplits) {
+                    throw new RecordBatchTooLargeException("splitting the batch does not help", e);
+                }
+            }
+        }
+    }
+
+    private static double splits(KafkaProducer<?, ?> producer) {
+        return producer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("batch-split-total"))
+                .mapToDouble(metric -> (Double) metric.metricValue())
+                .sum();
     }
 
     @Override

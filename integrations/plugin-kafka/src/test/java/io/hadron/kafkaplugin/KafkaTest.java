@@ -197,6 +197,15 @@ class KafkaTest {
     }
 
     @Test
+    void aRecordAboveTheTopicsLimitParksAlsoBesideASmallOne() throws Exception {
+        admin.deleteTopics(List.of(topic)).all().get();
+        create("max.message.bytes", "2000");
+        assertThatThrownBy(() -> writeValues("a", "x".repeat(3_000), "b"))
+                .isExactlyInstanceOf(Fatal.class)
+                .hasMessageContaining("too large");
+    }
+
+    @Test
     void largeRecordsParkOnBothSides() throws Exception {
         assertThatThrownBy(() -> writeValues("x".repeat(2 << 20))).isExactlyInstanceOf(Fatal.class);
         writeValues("a", "large", "b");
