@@ -109,6 +109,10 @@ public record PluginFile(Path path, String sha256, long size, boolean isJar, Lis
         }
     }
 
+    InputStream open() throws IOException {
+        return Files.newInputStream(path);
+    }
+
     static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");

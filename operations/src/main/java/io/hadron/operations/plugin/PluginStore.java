@@ -15,7 +15,6 @@ import io.hadron.operations.work.Document;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HashSet;
@@ -94,7 +93,7 @@ public final class PluginStore {
         String upload = UUID.randomUUID().toString();
         LongSummaryStatistics offsets = new LongSummaryStatistics();
         try (Publisher publisher = client.publisher(chunks, SMALL);
-                InputStream in = Files.newInputStream(file.path())) {
+                InputStream in = file.open()) {
             for (byte[] chunk = in.readNBytes(CHUNK_BYTES);
                     chunk.length > 0;
                     chunk = in.readNBytes(CHUNK_BYTES)) {

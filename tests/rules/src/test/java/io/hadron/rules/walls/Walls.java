@@ -352,6 +352,9 @@ final class Walls {
                 // It lists the console's files on the class path, and sees no request.
                 .and()
                 .doNotHaveFullyQualifiedName("io.hadron.gateway.console.Resources")
+                // A pushed jar is checked in a temporary file, whose name no caller chooses.
+                .and()
+                .haveNameNotMatching(".*\\.operations\\.plugin\\.(PluginFile|JarCheck)")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
