@@ -87,7 +87,7 @@ record Queues(Call call, Document connector) {
                         .findFirst()
                         .orElse("");
         return new Stored(
-                input.paused(),
+                input.paused() || retried.paused(),
                 new Stored.Counts(records, input.lag() + retried.lag(), parked),
                 0,
                 total(input, GroupInfo.Totals::skipped),

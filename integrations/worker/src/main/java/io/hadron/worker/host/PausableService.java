@@ -2,6 +2,7 @@ package io.hadron.worker.host;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.core.model.Owned;
 import io.hadron.worker.context.Scope;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +24,7 @@ public abstract class PausableService implements Service {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean paused = true;
     private volatile long askedNanos;
+    private int partitions;
 
     protected PausableService(Scope scope) {
         this.scope = scope;
@@ -112,7 +114,10 @@ public abstract class PausableService implements Service {
             long now = System.nanoTime();
             GroupInfo group = scope.client().admin().group(scope.document().group());
             if (!group.partitions().isEmpty()) {
-                paused = group.paused();
+                // New partitions of a sink's input are not paused. Its tasks have only one.
+                int answered = group.partitions().size();
+                paused = group.paused() || ((paused || answered != partitions) && tasksArePaused());
+                partitions = answered;
                 askedNanos = now;
             }
             scope.activity().recovered(stopped);
@@ -121,6 +126,14 @@ public abstract class PausableService implements Service {
                 scope.activity().retrying(stopped, e);
             }
         }
+    }
+
+    private boolean tasksArePaused() {
+        if (!scope.document().owns(Owned.INPUT)) {
+            return false;
+        }
+        GroupInfo tasks = scope.client().admin().group(scope.document().owned(Owned.TASKS));
+        return tasks.isComplete() ? tasks.paused() : paused;
     }
 
     @Override
