@@ -97,6 +97,12 @@ public enum Owned {
                 : null;
     }
 
+    /** Returns the object that users know: the owner, if there is one. */
+    public static ObjectRef ownerOrSelf(ObjectRef ref) {
+        ObjectRef owner = owner(ref.namespace(), ref.name());
+        return owner == null ? ref : owner;
+    }
+
     /** Returns the part that a name stands for; null for {@link #REPORTS} and names of users. */
     public static @Nullable Owned part(String name) {
         Matcher parts = NAME.matcher(name);

@@ -3,6 +3,7 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OnFailure;
@@ -98,12 +99,17 @@ public final class Consequences {
                     warn(now, "it starts at once, also if it was paused");
                 }
                 GroupInfo input = state.group(work.owned(Owned.INPUT));
-                if (input != null && backlogs.apply(input).unfinished() > 0) {
+                if (input != null
+                        && (backlogs.apply(input).unfinished() > 0
+                                || !backlogs.apply(input).complete())) {
                     warn(
                             now,
                             "at least "
                                     + backlogs.apply(input).unfinished()
-                                    + " records of its input are not written");
+                                    + " records of its input are not written"
+                                    + (backlogs.apply(input).complete()
+                                            ? ""
+                                            : " (not all partitions answer)"));
                 }
             }
             case IssuerInfo _ -> warn(now, "its sessions end, and its signed tokens are refused");
@@ -182,11 +188,12 @@ public final class Consequences {
                         group.spec().ordering() == Ordering.KEY
                                 || group.spec().delivery().maxInFlight() == 1);
             }
-            if (shorter && !removed.contains(group.ref())) {
+            ObjectRef reader = Owned.ownerOrSelf(group.ref());
+            if (shorter && !removed.contains(reader)) {
                 warn(
                         stream,
                         "retention also deletes unfinished messages and delayed ones that are not due; "
-                                + group.ref()
+                                + reader
                                 + " has "
                                 + backlogs.apply(group).unfinished()
                                 + " unfinished and at least "
@@ -238,17 +245,18 @@ public final class Consequences {
     }
 
     private void growth(StreamInfo stream, SchemaObject reader, boolean ordered) {
-        if (removed.contains(reader.ref())) {
+        ObjectRef ref = Owned.ownerOrSelf(reader.ref());
+        if (removed.contains(ref)) {
             return;
         }
         if (ordered) {
             warn(
                     stream,
                     "keys move to other partitions, so "
-                            + reader.ref()
+                            + ref
                             + " may get new messages of a key before older ones; to keep the order, stop the publishers and let it finish before this change");
         }
-        if (backlogs.apply(reader).paused()) {
+        if (ref.kind() != Kind.CONNECTOR && backlogs.apply(reader).paused()) {
             warn(
                     stream,
                     reader.ref()

@@ -123,8 +123,13 @@ final class Relations {
                 problem(
                         ProblemCode.IN_USE,
                         stream.place(),
-                        stream.ref() + " cannot be replaced: " + group.ref() + " needs it",
-                        "delete the group first, or give the new stream another name");
+                        stream.ref()
+                                + " cannot be replaced: "
+                                + Owned.ownerOrSelf(group.ref())
+                                + " needs it",
+                        "delete the "
+                                + (group.name().name().isOwned() ? "connector" : "group")
+                                + " first, or give the new stream another name");
                 return;
             }
         }
