@@ -20,6 +20,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.ddl.DdlRenderer;
@@ -223,8 +224,10 @@ final class SchemaAnswers {
         MetadataView view = metadata.get();
         GetResponse.Builder response = GetResponse.newBuilder();
         List<SchemaObject> all = new ArrayList<>(view.namespaces());
-        all.addAll(view.streams());
-        all.addAll(view.groups());
+        view.streams().stream()
+                .filter(stream -> isListed(stream.name(), request))
+                .forEach(all::add);
+        view.groups().stream().filter(group -> isListed(group.name(), request)).forEach(all::add);
         all.addAll(view.pipelines());
         all.addAll(view.work());
         List<String> kinds = List.of(request.getKind().split(",", Kind.values().length));
@@ -237,9 +240,8 @@ final class SchemaAnswers {
             ObjectRef ref = object.ref();
             String namespace = ref.kind() == Kind.NAMESPACE ? ref.name() : ref.namespace();
             boolean hidden =
-                    (namespace.equals(NamespaceName.SYSTEM.value())
-                                    && request.getNamespace().isEmpty())
-                            || (request.getName().isEmpty() && Owned.isOwned(ref.name()));
+                    namespace.equals(NamespaceName.SYSTEM.value())
+                            && request.getNamespace().isEmpty();
             // The right comes first, or the time would tell whether a hidden name exists.
             if (!hidden
                     && (request.getKind().isEmpty() || kinds.contains(ref.kind().text()))
@@ -250,6 +252,15 @@ final class SchemaAnswers {
             }
         }
         return response.build();
+    }
+
+    /** Drops owned objects early, unless one is asked for. Workers poll, and each job owns five. */
+    private static boolean isListed(QualifiedName name, GetRequest request) {
+        String asked = request.getName();
+        return !name.name().isOwned()
+                || (asked.equals(Owned.REPORTS)
+                        ? name.name().value().equals(asked)
+                        : asked.contains("~"));
     }
 
     private static boolean matches(String wanted, String found) {
