@@ -167,8 +167,11 @@ final class ConnectorStatus {
                     + " Start another: "
                     + Selector.command(connector);
         }
-        if (able.stream()
-                .anyMatch(worker -> throttledMs(worker.report()) > throttledMs(worker.earlier()))) {
+        boolean caughtUp = connector.spec().source() == null && stored.counts().lag() == 0;
+        if (!caughtUp
+                && able.stream()
+                        .anyMatch(worker ->
+                                throttledMs(worker.report()) > throttledMs(worker.earlier()))) {
             return "A rate limit holds it back. To go faster, raise the rate of the connector or its account.";
         }
         List<Report.Running> turns = work().flatMap(work -> work.tasks().stream()).toList();

@@ -45,7 +45,13 @@ public final class Reporter implements AutoCloseable {
         } catch (HadronException e) {
             // A publisher does not outlive a refused token or a deleted stream.
             close();
-            throw e;
+            throw e instanceof HadronException.NotFound
+                    ? HadronException.of(
+                            e.fault()
+                                    .withAdvice(
+                                            "It is made with the first report in a namespace. Check that the namespace exists: hadron get namespaces"),
+                            e)
+                    : e;
         }
     }
 
