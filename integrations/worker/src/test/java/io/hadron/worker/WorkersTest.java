@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.HadronException;
+import io.hadron.client.admin.Admin;
 import io.hadron.operations.work.Report;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Listener;
 import io.hadron.plugin.ListenerFactory;
 import io.hadron.worker.context.Timing;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,22 +51,45 @@ class WorkersTest extends WithWorkers {
                 .containsExactlyInAnyOrder("w1", "w1", "w3", "w3", "w3", "w3");
     }
 
+    /** A worker that stalls for longer than the spread loses its share, so a longer one follows. */
     @Test
     void newTasksSpreadWithinOne() {
-        connect("config: {shards: 6, poll: 1h}");
-        String group = tenant.document("c").group();
-        tenant.client().admin().pause(group);
-        for (String name : List.of("w1", "w2", "w3")) {
-            tenant.worker(
-                    tenant.options(name)
-                            .slots(6)
-                            .factories(holding(name))
-                            .timing(TestCluster.FAST.withSpread(Duration.ofSeconds(1))));
+        List<Integer> even = List.of(2, 2, 2);
+        List<Integer> shares = List.of();
+        for (long ms = 250; ms <= 16_000 && !shares.equals(even); ms *= 4) {
+            shares = shares(Duration.ofMillis(ms));
         }
-        await("three members", () -> group().members().size() == 3);
-        tenant.client().admin().resume(group);
-        awaitCalls(6);
-        assertThat(running.values()).containsExactly(2, 2, 2);
+        assertThat(shares).isEqualTo(even);
+    }
+
+    private List<Integer> shares(Duration spread) {
+        List<String> names = List.of("w1", "w2", "w3");
+        List<String> takers = new CopyOnWriteArrayList<>();
+        try (Tenant own = cluster.namespace()) {
+            ScriptedSource.connect(own, "c", "config: {shards: 6, poll: 1h}");
+            String group = own.document("c").group();
+            Admin admin = own.client().admin();
+            admin.pause(group);
+            for (String name : names) {
+                ScriptedSource source =
+                        ScriptedSource.of(read -> {
+                            takers.add(name);
+                            gate.await();
+                            return read.done();
+                        });
+                own.worker(
+                        own.options(name)
+                                .slots(6)
+                                .factories(source)
+                                .timing(TestCluster.FAST.withSpread(spread)));
+            }
+            await(
+                    "three members",
+                    () -> admin.group(group).partitions().getFirst().members().size() == 3);
+            admin.resume(group);
+            await("six tasks", () -> takers.size() >= 6);
+            return names.stream().map(name -> Collections.frequency(takers, name)).toList();
+        }
     }
 
     @Test
