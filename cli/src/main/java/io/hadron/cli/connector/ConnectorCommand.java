@@ -6,6 +6,7 @@ import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
+import io.hadron.operations.Deadline;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorOrders;
@@ -47,7 +48,11 @@ public final class ConnectorCommand {
         @Override
         protected int run(Session session) {
             return session.print(
-                    ConnectorOperations.list(session, session.listedNamespace()),
+                    ConnectorOperations.list(
+                            session,
+                            session.listedNamespace(),
+                            Deadline.after(session.timeout()),
+                            session::say),
                     ConnectorText.TABLE);
         }
     }
@@ -88,7 +93,7 @@ public final class ConnectorCommand {
             description = "Show a connector, its tasks, and the cause of its wait.")
     static final class Describe extends OneOrAll {
         Describe() {
-            super(ConnectorOperations::status);
+            super(ConnectorOrders.DESCRIBE);
         }
     }
 
@@ -97,21 +102,21 @@ public final class ConnectorCommand {
             description = "Stop a connector. Running turns and calls still finish.")
     static final class Pause extends OneOrAll {
         Pause() {
-            super(ConnectorOrders::pause);
+            super(ConnectorOrders.PAUSE);
         }
     }
 
     @Command(name = "resume", description = "Continue after a pause.")
     static final class Resume extends OneOrAll {
         Resume() {
-            super(ConnectorOrders::resume);
+            super(ConnectorOrders.RESUME);
         }
     }
 
     @Command(name = "retry", description = "Run the parked tasks and records again.")
     static final class Retry extends OneOrAll {
         Retry() {
-            super(ConnectorOrders::retry);
+            super(ConnectorOrders.RETRY);
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -71,6 +72,18 @@ public final class ConnectorOperations {
 
     /** Lists the connectors of a namespace; empty = of all. */
     public static Report<List<ObjectNode>> list(Call call, String namespace) {
+        return list(call, namespace, Deadline.after(call.timeout()), _ -> {});
+    }
+
+    /** Connectors that are not read by the deadline become notes. */
+    public static Report<List<ObjectNode>> list(
+            Call call, String namespace, Deadline deadline, Consumer<String> progress) {
+        Sweep sweep = new Sweep(call, progress);
+        return sweep.report(read(call, all(call, namespace), sweep, deadline));
+    }
+
+    static List<ObjectNode> read(
+            Call call, List<Document> connectors, Sweep sweep, Deadline deadline) {
         Map<String, List<Heard>> workers = new ConcurrentHashMap<>();
         NotingCall noting = new NotingCall(call);
         Function<Document, ObjectNode> read =
@@ -81,22 +94,32 @@ public final class ConnectorOperations {
                                         workers.computeIfAbsent(
                                                 connector.namespace(), own -> workers(call, own)))
                                 .json();
-        List<Document> connectors = all(call, namespace);
+
         Iterator<Document> unasked = connectors.iterator();
         Deque<Supplier<ObjectNode>> begun = new ArrayDeque<>();
-        Deadline deadline = Deadline.after(call.timeout());
-        Report<List<ObjectNode>> rows =
-                each(
+        List<ObjectNode> rows =
+                sweep.each(
                         connectors,
                         _ -> {
                             while (begun.size() < READ_AT_ONCE && unasked.hasNext()) {
                                 Document next = unasked.next();
-                                begun.add(deadline.begin(() -> read.apply(next)));
+                                begun.add(
+                                        deadline.isOver()
+                                                ? ConnectorOperations::late
+                                                : deadline.begin(() -> read.apply(next)));
                             }
                             return begun.remove().get();
-                        });
+                        },
+                        read);
         noting.notes().forEach(call::say);
         return rows;
+    }
+
+    private static ObjectNode late() {
+        throw new OperationFailure(
+                FailureKind.UNAVAILABLE,
+                "the time has ended before its turn",
+                "choose one namespace, or a longer --timeout");
     }
 
     static List<Document> all(Call call, String namespace) {
@@ -106,26 +129,6 @@ public final class ConnectorOperations {
                                 Comparator.comparing(Document::namespace)
                                         .thenComparing(Document::name))
                         .toList();
-    }
-
-    /** A failure becomes a note and a shortfall, and does not keep the others from their turn. */
-    static Report<List<ObjectNode>> each(
-            List<Document> connectors, Function<Document, ObjectNode> action) {
-        List<ObjectNode> rows = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
-        FailureKind shortfall = null;
-        for (Document connector : connectors) {
-            try {
-                rows.add(action.apply(connector));
-            } catch (HadronException e) {
-                notes.add(connector.ref() + ": " + e.getMessage());
-                shortfall = FailureKind.of(e);
-            } catch (OperationFailure e) {
-                notes.add(connector.ref() + ": " + e.text() + "; " + e.advice());
-                shortfall = e.kind();
-            }
-        }
-        return new Report<>(rows, notes, shortfall, null);
     }
 
     /** Lists the oldest parked tasks or records. */

@@ -74,8 +74,11 @@ public final class Findings {
                                 groups.get())));
 
         checks.put("Workers", deadline.begin(() -> WorkFindings.ofWorkers(letters, namespace)));
+        // It ends earlier, so that late connectors do not hide the findings of the others.
+        Deadline earlier = Deadline.after(PATIENCE.minusMillis(500));
         checks.put(
-                "Connectors", deadline.begin(() -> WorkFindings.ofConnectors(letters, namespace)));
+                "Connectors",
+                deadline.begin(() -> WorkFindings.ofConnectors(letters, namespace, earlier)));
         checks.put("Jobs", deadline.begin(() -> work.ofJobs(letters, namespace)));
         List<Finding> found = new ArrayList<>();
         boolean forbidden = !ofCluster;

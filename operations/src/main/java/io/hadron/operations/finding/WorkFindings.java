@@ -1,10 +1,13 @@
 package io.hadron.operations.finding;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
 import io.hadron.operations.Figures;
+import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.finding.Finding.Kind;
@@ -68,13 +71,18 @@ final class WorkFindings {
                 : WorkerOperations.list(call, namespace, DEAD_SHOWN);
     }
 
-    static List<Finding> ofConnectors(Call call, String namespace) {
-        Report<List<ObjectNode>> connectors = ConnectorOperations.list(call, namespace);
+    static List<Finding> ofConnectors(Call call, String namespace, Deadline deadline) {
+        Report<List<ObjectNode>> connectors =
+                ConnectorOperations.list(call, namespace, deadline, _ -> {});
         List<Finding> found = new ArrayList<>();
-        connectors
-                .notes()
-                .forEach(
-                        note -> found.add(Finding.unchecked(Finding.CLUSTER, "A connector", note)));
+        List<String> unread = connectors.notes();
+        if (!unread.isEmpty()) {
+            found.add(
+                    Finding.unchecked(
+                            Finding.CLUSTER,
+                            Finding.counted(unread.size(), "connector"),
+                            unread.getFirst()));
+        }
         connectors.json().forEach(connector -> add(found, connector));
         return found;
     }
@@ -126,7 +134,15 @@ final class WorkFindings {
             if (ended.contains(job.id())) {
                 continue;
             }
-            JobStatus status = Job.find(call, job.ref()).status();
+            JobStatus status;
+            try {
+                status = Job.find(call, job.ref()).status();
+            } catch (HadronException | OperationFailure e) {
+                if (call.admin().get("Job", job.ref().namespace(), job.ref().name()).isEmpty()) {
+                    continue; // It has expired meanwhile.
+                }
+                throw e;
+            }
             String name = job.ref().namespace() + "/" + job.ref().name();
             if (status.hasEnded()) {
                 ended.add(job.id());

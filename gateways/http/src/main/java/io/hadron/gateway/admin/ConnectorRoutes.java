@@ -1,5 +1,6 @@
 package io.hadron.gateway.admin;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.gateway.insight.Polls;
@@ -7,6 +8,7 @@ import io.hadron.gateway.route.Answer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
 import io.hadron.gateway.route.Route;
+import io.hadron.operations.Call;
 import io.hadron.operations.Report;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorOrders;
@@ -15,6 +17,7 @@ import io.hadron.operations.work.Document;
 import io.hadron.operations.worker.WorkerOperations;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The routes of {@code hadron connector} and {@code hadron worker}. */
@@ -38,12 +41,12 @@ final class ConnectorRoutes {
     static List<Route> routes(Polls polls) {
         return Stream.of(
                         views(polls),
-                        orders("pause", "Pause", ConnectorOrders::pause, 0),
-                        orders("resume", "Resume", ConnectorOrders::resume, 0),
+                        orders("pause", "Pause", ConnectorOrders.PAUSE, 0),
+                        orders("resume", "Resume", ConnectorOrders.RESUME, 0),
                         orders(
                                 "retry",
                                 "Retry the parked work of",
-                                ConnectorOrders::retry,
+                                ConnectorOrders.RETRY,
                                 UNPARKING_MEMORY),
                         losses())
                 .flatMap(List::stream)
@@ -95,7 +98,7 @@ final class ConnectorRoutes {
         return List.of(
                 Route.post(CONNECTOR + "/" + verb, summary + " a connector.")
                         .command("connector " + verb)
-                        .handle(request -> toOne(request, order, memory)),
+                        .handle(request -> toOne(request, order::give, memory)),
                 Route.post(
                                 "/connectors/" + verb + "-all",
                                 summary + " all connectors of a namespace.")
@@ -130,10 +133,11 @@ final class ConnectorRoutes {
                         }));
     }
 
-    private static Answer toOne(Request request, ConnectorOrders.Order order, int memory) {
+    private static Answer toOne(
+            Request request, BiFunction<Call, Document, ObjectNode> order, int memory) {
         Document connector = ConnectorOperations.find(request, ref(request));
         request.charge(memory);
-        return Answer.json(order.give(request, connector));
+        return Answer.json(order.apply(request, connector));
     }
 
     private static ObjectRef ref(Request request) {
