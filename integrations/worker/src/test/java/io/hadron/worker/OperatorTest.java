@@ -10,10 +10,12 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.StartAt;
+import io.hadron.client.Transaction;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.Json;
+import io.hadron.operations.NotingCall;
 import io.hadron.operations.ObjectNames;
 import io.hadron.operations.connector.ConnectorOperations;
 import io.hadron.operations.connector.ConnectorOrders;
@@ -26,7 +28,10 @@ import io.hadron.operations.work.Documents;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.work.Task;
 import io.hadron.operations.worker.WorkerOperations;
+import io.hadron.plugin.Context;
 import io.hadron.plugin.Fatal;
+import io.hadron.plugin.Sink;
+import io.hadron.plugin.SinkFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -118,7 +123,7 @@ class OperatorTest extends WithWorkers {
     }
 
     @Test
-    void aHungSourceIsNotRunning() {
+    void aHungSourceIsNotRunning() throws Exception {
         connect("timeout: 1s");
         worker(
                 "w",
@@ -130,7 +135,25 @@ class OperatorTest extends WithWorkers {
         assertThat(awaitField("c", "state", "RETRYING").path("error").asText()).contains("timeout");
         awaitFindings("failing-connector");
         gate.countDown();
-        awaitField("c", "state", "RUNNING");
+        new Waiting(call, WantedState.RUNNING)
+                .await(new ObjectNames(tenant::name, null), "Connector/c", _ -> {});
+    }
+
+    @Test
+    void lowMemoryAndSkippedRecordsAreFindings() {
+        tenant.client().admin().createStream(tenant.name() + "/in");
+        tenant.apply(
+                "{kind: Connector, metadata: {name: c}, spec: {sink: other, input: in, workers: {zone: a}}}");
+        try (Publisher input = tenant.client().publisher(tenant.name() + "/in")) {
+            input.publish(Event.record("k", "lost"));
+            call.admin()
+                    .trim(
+                            tenant.name() + "/in",
+                            0,
+                            input.publish(Event.record("k", "kept")).offset());
+        }
+        tenant.worker(tenant.options("w").memoryUse(() -> 1));
+        awaitFindings("low-memory", "halted-connector", "skipped-records");
     }
 
     @Test
@@ -229,12 +252,18 @@ class OperatorTest extends WithWorkers {
     }
 
     private void steer(Document hook, List<String> posted) {
-        assertThat(ConnectorOrders.toAll(call, tenant.name(), ConnectorOrders::pause).json())
+        assertThat(ConnectorOrders.toAll(call, tenant.name(), ConnectorOrders.PAUSE).json())
                 .extracting(row -> row.path("state").asText())
                 .containsExactly("PAUSED", "PAUSED");
+        tenant.apply("{kind: Stream, metadata: {name: lines}, spec: {partitions: 4}}");
         tenant.worker("w", 2);
         ConnectorOrders.resume(call, tenant.document("inbox"));
         assertThat(awaitField("hook", "lag", 20).path("parked").asInt()).isZero();
+        assertThat(status("hook").path("state").asText())
+                .as("with new partitions")
+                .isEqualTo("PAUSED");
+        assertThat(tenant.client().admin().group(hook.group()).partitions())
+                .allMatch(partition -> partition.members().isEmpty());
         ConnectorOrders.resume(call, hook);
         awaitField("hook", "parked", 20);
 
@@ -261,6 +290,73 @@ class OperatorTest extends WithWorkers {
 
         ConnectorOrders.reset(call, hook, StartAt.first());
         await("all records again", () -> posted.size() >= 40);
+    }
+
+    @Test
+    void anOrderToAllPassesOverADeletedConnectorAndReachesAResetOne() {
+        List.of("a", "deleted", "reset").forEach(name -> ScriptedSource.connect(tenant, name, ""));
+        var paused =
+                ConnectorOrders.toAll(
+                        call,
+                        tenant.name(),
+                        (_, connector) -> {
+                            if (connector.name().equals("a")) {
+                                call.admin()
+                                        .delete(List.of(tenant.document("deleted").ref()), true);
+                                ConnectorOrders.reset(
+                                        call, tenant.document("reset"), StartAt.first());
+                            }
+                            return ConnectorOrders.PAUSE.act(call, connector);
+                        });
+        assertThat(paused.notes()).isEmpty();
+        assertThat(paused.json())
+                .extracting(row -> row.path("name").asText() + " " + row.path("state").asText())
+                .containsExactly("a PAUSED", "reset PAUSED");
+        var late =
+                ConnectorOperations.list(
+                        call, tenant.name(), Deadline.after(Duration.ZERO), _ -> {});
+        assertThat(late.notes()).hasSize(2);
+        assertThat(late.shortfall()).isNotNull();
+    }
+
+    @Test
+    void aSinkTrimsItsFinishedTasksAndAPauseAwaitsItsWorkers() {
+        tenant.client().admin().createStream(tenant.name() + "/in");
+
+        tenant.apply("{kind: Connector, metadata: {name: c}, spec: {sink: quiet, input: in}}");
+        String tasks = tenant.document("c").owned(Owned.TASKS);
+        // Without the headers of a parked record they are rejected.
+        try (Transaction transaction = tenant.client().begin()) {
+            for (int i = 0; i < 300; i++) {
+                transaction.publish(tasks, Event.record("k", "v"));
+            }
+            transaction.commit();
+        }
+        tenant.worker(
+                "w",
+                1,
+                new SinkFactory() {
+                    @Override
+                    public String name() {
+                        return "quiet";
+                    }
+
+                    @Override
+                    public Sink open(Context context) {
+                        return (_, _) -> {};
+                    }
+                });
+        awaitField("c", "parked", 300);
+        await(
+                "the trim",
+                () -> call.admin().group(tasks).partitions().getFirst().offsets().lowMark() >= 256);
+
+        NotingCall noting = new NotingCall(call);
+        ConnectorOrders.pause(noting, tenant.document("c"));
+        assertThat(
+                        group().members().isEmpty()
+                                || noting.notes().toString().contains("may still finish"))
+                .isTrue();
     }
 
     @Test
