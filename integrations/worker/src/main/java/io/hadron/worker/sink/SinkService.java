@@ -1,11 +1,13 @@
 package io.hadron.worker.sink;
 
+import io.hadron.client.HadronException;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.work.Document;
 import io.hadron.plugin.Batching;
 import io.hadron.plugin.Sink;
 import io.hadron.worker.context.Scope;
 import io.hadron.worker.host.PausableService;
+import io.hadron.worker.plan.TaskGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
  */
 public final class SinkService extends PausableService {
     private static final Duration LOOK = Duration.ofMillis(50);
+    private static final int POLLS_BETWEEN_TRIMS = 20;
 
     private final Sink sink;
     private final Batching batching;
@@ -88,12 +91,28 @@ public final class SinkService extends PausableService {
     /** Returns when the input has changed so that it needs another window. */
     private void review(Window window, Backlog backlog, Session session) {
         try {
+            long polls = 0;
             do {
                 Thread.sleep(scope.timing().poll());
                 backlog.probe();
+                if (++polls % POLLS_BETWEEN_TRIMS == 0) {
+                    trimRetried();
+                }
             } while (window.equals(Window.of(scope, batching)));
         } catch (InterruptedException | RuntimeException e) {
             session.fail(e);
+        }
+    }
+
+    /** Each retry copies the parked records to the stream {@code tasks}, which has no retention. */
+    private void trimRetried() {
+        String tasks = scope.document().owned(Owned.TASKS);
+        try {
+            new TaskGroup(scope.client(), tasks, tasks).trim();
+        } catch (HadronException | IllegalStateException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                scope.activity().warn("retried records are not trimmed yet: " + scope.describe(e));
+            }
         }
     }
 
