@@ -347,9 +347,10 @@ class OperatorTest extends WithWorkers {
                     }
                 });
         awaitField("c", "parked", 300);
+        // A trim keeps whole batches, so it may take only the first one.
         await(
                 "the trim",
-                () -> call.admin().group(tasks).partitions().getFirst().offsets().lowMark() >= 256);
+                () -> call.admin().group(tasks).partitions().getFirst().offsets().lowMark() > 1);
 
         NotingCall noting = new NotingCall(call);
         ConnectorOrders.pause(noting, tenant.document("c"));
