@@ -297,5 +297,12 @@ class SecuredWorkerTest {
         assertThat(ConnectorOrders.resume(keeper, sink).path("state").asText())
                 .isNotEqualTo("PAUSED");
         keeper.admin().delete(List.of(sink.ref()), true);
+
+        apply(
+                "{kind: Connector, metadata: {name: pay}, spec: {sink: refuse, input: wages, workers: {name: none}}}");
+        Document nothingParked = ConnectorOperations.find(keeper, sink.ref());
+        assertForbidden("connectors", () -> ConnectorOrders.retry(operator, nothingParked));
+        assertThat(ConnectorOrders.retry(author, nothingParked).path("retried").asLong()).isZero();
+        keeper.admin().delete(List.of(sink.ref()), true);
     }
 }

@@ -48,20 +48,21 @@ final class Unparking {
     /** Messages that are parked meanwhile stay, or a lasting cause would make this endless. */
     ObjectNode run() {
         GroupInfo group = queues.group(Owned.PARKED);
-        if (group.lag() > 0) {
-            long end = group.partitions().getFirst().offsets().committedEnd();
-            String parked = connector.owned(Owned.PARKED);
-            try (Consumer member =
-                    call.client()
-                            .subscription(parked)
-                            .group(connector.ownedName(Owned.PARKED))
-                            .maxInFlight(window())
-                            .open()) {
+        long end = group.partitions().getFirst().offsets().committedEnd();
+        String parked = connector.owned(Owned.PARKED);
+        // Joining checks the rights, also when nothing is parked.
+        try (Consumer member =
+                call.client()
+                        .subscription(parked)
+                        .group(connector.ownedName(Owned.PARKED))
+                        .maxInFlight(window())
+                        .open()) {
+            if (group.lag() > 0) {
                 drain(member, end);
                 call.admin().trim(parked, 0, end);
-            } catch (HadronException e) {
-                throw HadronException.of(e.fault().during("unparking, after " + done()), e);
             }
+        } catch (HadronException e) {
+            throw HadronException.of(e.fault().during("unparking, after " + done()), e);
         }
         return Json.object().put("retried", retried).put("discarded", discarded);
     }
