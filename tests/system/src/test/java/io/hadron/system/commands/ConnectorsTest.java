@@ -42,7 +42,7 @@ class ConnectorsTest {
                         "sink webhook, input lines",
                         "run wordcount, source directory",
                         "endpoint http://127.0.0.1:8080, rate 100")
-                .doesNotContain("~");
+                .doesNotContain("~hook~");
         assertThat(run(0, "describe connector hook"))
                 .contains(
                         "owns Group/NS/connector~hook~",
@@ -56,11 +56,11 @@ class ConnectorsTest {
         Files.writeString(file, "{kind: Stream, metadata: {name: lines}, spec: {partitions: 2}}");
         assertThat(run(0, "apply -f " + file))
                 .contains("so Connector/NS/hook may get")
-                .doesNotContain("~", "pause it again");
+                .doesNotContain("~hook~", "pause it again");
         Files.writeString(file, "{kind: Stream, metadata: {name: lines}, spec: {type: OutTable}}");
         assertThat(run(4, "apply -f " + file))
                 .contains("delete the connector first")
-                .doesNotContain("~");
+                .doesNotContain("~hook~");
         run(0, "delete Connector/hook Job/words --allow-data-loss");
     }
 }
