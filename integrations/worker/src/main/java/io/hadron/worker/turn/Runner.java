@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Runner {
     private static final Duration IDLE_POLL = Duration.ofMinutes(1);
+    private static final int BUSY_TURNS = 20;
 
     /** A task that has waited here for longer may have been handed out before a pause. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -82,6 +83,7 @@ final class Runner {
     private void serve(Consumer opened) {
         Duration brief = scope.timing().spread().multipliedBy(2);
         Duration wait = brief;
+        long turnsInRow = 0;
         while (pool.mayTake() && !thread.isInterrupted()) {
             Delivery delivery = opened.poll(wait);
             if (delivery == null) {
@@ -90,9 +92,11 @@ final class Runner {
                 if (pool.dropsIfSurplus(this)) {
                     return;
                 }
+                turnsInRow = 0;
                 wait = IDLE_POLL;
             } else if (handle(delivery)) {
-                wait = brief;
+                // Runners open one by one, so a stall of the node must not end the busy ones.
+                wait = ++turnsInRow < BUSY_TURNS ? brief : brief.multipliedBy(10);
             } else {
                 return;
             }
