@@ -13,6 +13,10 @@
   <name>Hadron worker</name>
   <description>The client that runs connectors, jobs and plugins</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hadron</groupId>
