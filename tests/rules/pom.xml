@@ -94,6 +94,25 @@
               <goal>cmp</goal>
             </goals>
           </execution>
+          <execution>
+            <id>the-plugin-api-keeps-its-released-classes--see-docs/guide/compatibility.md</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>cmp</goal>
+            </goals>
+            <configuration>
+              <oldVersion>
+                <file>
+                  <path>${project.basedir}/released/plugin-api.jar</path>
+                </file>
+              </oldVersion>
+              <newVersion>
+                <file>
+                  <path>${project.basedir}/../../integrations/plugin-api/target/hadron-plugin-api-${project.version}.jar</path>
+                </file>
+              </newVersion>
+            </configuration>
+          </execution>
         </executions>
         <configuration>
           <oldVersion>
@@ -109,6 +128,7 @@
           <parameter>
             <includes>
               <include>io.hadron.client</include>
+              <include>io.hadron.plugin</include>
             </includes>
             <excludes>
               <exclude>io.hadron.client.internal</exclude>

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class ClientSignatures {
     private static final List<String> PACKAGES =
-            List.of("io/hadron/client", "io/hadron/client/admin");
+            List.of("io/hadron/client", "io/hadron/client/admin", "io/hadron/plugin");
 
     private ClientSignatures() {}
 
@@ -32,6 +32,9 @@ final class ClientSignatures {
         try (OutputStream file = Files.newOutputStream(Path.of(arguments[1]));
                 JarOutputStream jar = new JarOutputStream(file)) {
             for (String name : PACKAGES) {
+                if (!Files.isDirectory(classes.resolve(name))) {
+                    continue; // a package of the other module
+                }
                 try (Stream<Path> found = Files.list(classes.resolve(name))) {
                     for (Path type : found.filter(ClientSignatures::isClass).sorted().toList()) {
                         JarEntry entry = new JarEntry(name + "/" + type.getFileName());
