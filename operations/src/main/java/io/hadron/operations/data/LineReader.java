@@ -62,10 +62,7 @@ public final class LineReader implements AutoCloseable {
         byte[] held = new byte[0];
         int length = 0;
         while (position < limit || fill()) {
-            int end = position;
-            while (end < limit && buffer[end] != '\n') {
-                end++;
-            }
+            int end = LineFeeds.first(buffer, position, limit);
             int taken = end - position;
             if ((long) length + taken > maxBytes) {
                 maxBytes = longestLine.getAsInt();
