@@ -58,6 +58,7 @@ final class WorkerLines {
                 if (pair % 2 == 0) {
                     ours.add(withHadron(pair));
                 }
+                rest();
                 connect.read("lines-" + pair, file);
                 theirs.add(linesPerSecond(connect::arrivals));
                 connect.delete("lines-" + pair);
@@ -93,7 +94,14 @@ final class WorkerLines {
                         new Bar.ValueAtLeast(500_000));
     }
 
+    /** Kafka leaves its records in the page cache, and the node compacts after a load. */
+    private void rest() {
+        Rest.ofBroker(run.node());
+        Rest.ofDisk();
+    }
+
     private double withHadron(int round) {
+        rest();
         String name = "lines-" + round;
         try (Reader reader = run.source(name, "source: directory, config: {path: a}")) {
             return linesPerSecond(() -> {

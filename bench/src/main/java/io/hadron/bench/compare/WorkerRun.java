@@ -20,7 +20,7 @@ import java.util.Objects;
  * @param dir the workers' {@code --files}, which also holds their logs
  */
 record WorkerRun(
-        Path script, Path dir, String url, HadronClient client, int rounds, Findings findings) {
+        Path script, Path dir, Broker node, HadronClient client, int rounds, Findings findings) {
     String namespace() {
         return String.valueOf(dir.getFileName());
     }
@@ -42,7 +42,7 @@ record WorkerRun(
                                 dir.toString(),
                                 "--plugin",
                                 TickSource.writeJar(dir.resolve(name + ".jar")).toString()),
-                        Map.of("HADRON_URL", url),
+                        Map.of("HADRON_URL", node.url()),
                         dir.resolve(name + ".log"));
         if (!("ready " + name).equals(worker.line())) {
             throw worker.failed("did not print 'ready'");

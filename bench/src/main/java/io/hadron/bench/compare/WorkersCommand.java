@@ -76,7 +76,7 @@ public final class WorkersCommand implements Callable<Integer> {
                         new WorkerRun(
                                 script,
                                 Directories.fresh(work, name),
-                                node.url(),
+                                node,
                                 client,
                                 rounds,
                                 findings));
