@@ -100,6 +100,7 @@ export function missingRight(needs) {
   if (mode !== 'required' || !rights) return '';
   const missing = needs
     .filter((choices) => !choices.some((wanted) => holds(rights, wanted)))
-    .map((choices) => choices.map(({ right, target }) => right + (target && ` on ${target}`)).join(' or '));
+    .map((choices) => choices.map(({ right, target }) => right + (target && ` on ${target}`)))
+    .map((names) => new Intl.ListFormat('en', { type: 'disjunction' }).format(names));
   return missing.length > 0 ? `Needs the right ${missing.join(', and ')}.` : '';
 }

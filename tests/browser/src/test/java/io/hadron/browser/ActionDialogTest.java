@@ -111,7 +111,7 @@ class ActionDialogTest extends ActionPageTest {
             assertForbidden("Retry", "manage on viewed/fulfil or cluster: operate");
             assertThat(page.getByText("Needs the right consume on viewed/orders.")).isVisible();
             open(node, "/documents?object=Stream/viewed/orders");
-            assertForbidden("Plan", "manage");
+            assertForbidden("Plan", "manage, connectors, jobs, accounts, or plugins");
             assertForbidden("Delete", "manage on viewed/orders");
             open(node, "/access?tab=tokens");
             assertForbidden("New token", "cluster: admin");
