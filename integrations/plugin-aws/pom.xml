@@ -147,6 +147,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/${project.artifactId}.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
                   <!-- Netty's BOM gives its native libraries the scope runtime, even below a test dependency. -->
