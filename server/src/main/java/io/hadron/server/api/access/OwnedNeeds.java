@@ -46,7 +46,7 @@ final class OwnedNeeds {
                         : WorkSpec.of(owner.kind());
         Needs viewer = Needs.object(Right.VIEW, owner);
         Needs worker = Needs.object(Right.WORK, owner);
-        // Whoever may apply the document gains nothing from reading or forging its tasks.
+        // An author of the document gains nothing from reading or forging its tasks.
         Needs author = WorkNeeds.ofAuthor(owner, spec);
         boolean plugin = owner.kind() == Kind.PLUGIN;
         boolean connector = owner.kind() == Kind.CONNECTOR;
