@@ -27,6 +27,9 @@ import java.util.List;
  *     of namespaces, the time of each change; the streams of events, audit and metrics</td></tr>
  * <tr><td>9</td><td>metadata: connectors, jobs, accounts, plugins, the streams and groups that they
  *     own, and the rights on them</td></tr>
+ * <tr><td>10</td><td>key compaction: its fields in the metadata, control batch 103, thinned batches,
+ *     marks between nodes; Kafka's protocol: long stream names, the stream of its groups, its
+ *     transactions with control batch 104</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -34,7 +37,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 9;
+    public static final int NEWEST = 10;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -56,6 +59,12 @@ public final class FeatureLevel {
     /** The first level with connectors, jobs, accounts and plugins. */
     public static final int WORKERS = 9;
 
+    /** The first level with key compaction. */
+    public static final int COMPACTION = 10;
+
+    /** The first level with the Kafka listener. */
+    public static final int KAFKA = 10;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -68,7 +77,8 @@ public final class FeatureLevel {
                     "pipelines and topics can be used",
                     "in pipelines a delayed event does not hold its key, events that match no trigger are counted, and ended instances beyond 1/8 of the heap are forgotten",
                     "roles, users, tokens, issuers, quotas and the system streams can be used",
-                    "workers can run connectors, jobs and plugins");
+                    "workers can run connectors, jobs and plugins",
+                    "streams can be compacted by key, and Kafka clients can connect");
 
     private FeatureLevel() {}
 
