@@ -33,6 +33,7 @@
     <module>integrations/plugin-api</module>
     <module>integrations/worker</module>
     <module>gateways/http</module>
+    <module>gateways/kafka</module>
     <module>cli</module>
     <module>tests/fixtures</module>
     <module>tests/plugin-fixtures</module>
@@ -70,6 +71,11 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
+    <!-- The libraries of Kafka's group coordinator, in the versions that this Kafka names. -->
+    <hash4j.version>0.22.0</hash4j.version>
+    <pcollections.version>4.0.2</pcollections.version>
+    <re2j.version>1.8</re2j.version>
+    <yammer-metrics.version>2.2.0</yammer-metrics.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.12.1</lz4.version>
@@ -195,6 +201,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-http-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-kafka-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

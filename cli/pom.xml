@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>io.hadron</groupId>
+      <artifactId>hadron-kafka-gateway</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
       <artifactId>hadron-outbox</artifactId>
     </dependency>
     <dependency>
