@@ -4,6 +4,6 @@ package io.hadron.proto.batch;
 public enum BatchOrigin {
     /** A producer. It may send neither control batches nor timestamps set by a broker. */
     CLIENT,
-    /** The log of this broker or of another one. */
+    /** The log of this broker or of another one. Its batches may be thinned. */
     LOG
 }

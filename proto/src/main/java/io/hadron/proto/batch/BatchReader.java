@@ -38,6 +38,7 @@ public final class BatchReader {
     private long appendTime;
     private int remaining;
     private int end;
+    private int recordStart;
     private long fromOffset;
     private long toOffset;
 
@@ -108,6 +109,7 @@ public final class BatchReader {
     public boolean next() {
         while (remaining > 0) {
             remaining--;
+            recordStart = (int) input.position();
             int size = input.readVarint();
             int start = (int) input.position();
             if (size < RecordBatchLayout.MIN_RECORD_SIZE - 1 || size > end - start) {
@@ -132,6 +134,11 @@ public final class BatchReader {
     /** Returns the current record. It is always the same object. */
     public RecordView record() {
         return record;
+    }
+
+    /** Returns the encoded current record, with its length, as a slice of the reader's memory. */
+    ByteBuffer recordBytes() {
+        return records.slice(recordStart, (int) input.position() - recordStart);
     }
 
     /** Returns the size of the memory that holds the open records. */

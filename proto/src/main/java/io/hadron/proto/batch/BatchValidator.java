@@ -22,6 +22,7 @@ public final class BatchValidator {
     private final BatchOrigin origin;
     private final BatchView view = new BatchView();
     private final RecordInput input = new RecordInput();
+    private int previousDelta;
 
     public BatchValidator(BatchCodec codec, BatchLimits limits, BatchOrigin origin) {
         this.codec = codec;
@@ -129,7 +130,7 @@ public final class BatchValidator {
 
     private void checkCounts(Compression compression) {
         int count = view.recordCount();
-        if (count <= 0) {
+        if (count < (isThinned() ? 0 : 1)) {
             throw problem(BatchProblem.RECORD_COUNT, count + " records");
         }
         if (count > limits.maxRecords()) {
@@ -143,14 +144,20 @@ public final class BatchValidator {
             throw problem(
                     BatchProblem.RECORD_COUNT, count + " records in " + recordsBytes + " bytes");
         }
-        if (view.lastOffsetDelta() != count - 1) {
+        if (view.lastOffsetDelta() != count - 1 && !isThinned()) {
             throw problem(
                     BatchProblem.OFFSET,
                     count + " records, last offset delta " + view.lastOffsetDelta());
         }
-        if (view.baseOffset() < 0 || view.baseOffset() > Long.MAX_VALUE - count) {
+        if (view.baseOffset() < 0
+                || view.baseOffset() > Long.MAX_VALUE - view.lastOffsetDelta() - 1) {
             throw problem(BatchProblem.OFFSET, "base offset " + view.baseOffset());
         }
+    }
+
+    /** Only compaction leaves offsets without a record. */
+    private boolean isThinned() {
+        return origin == BatchOrigin.LOG && view.isThinned();
     }
 
     private void checkProducer() {
@@ -188,13 +195,15 @@ public final class BatchValidator {
     private void walk() {
         int count = view.recordCount();
         long max = RecordBatchLayout.NO_TIMESTAMP;
+        previousDelta = -1;
         for (int i = 0; i < count; i++) {
             max = Math.max(max, checkRecord(i));
         }
         if (!input.atEnd()) {
             throw problem(BatchProblem.RECORD_COUNT, "bytes follow record " + count);
         }
-        if (view.isLogAppendTime() ? view.maxTimestamp() < 0 : view.maxTimestamp() != max) {
+        boolean fits = isThinned() ? view.maxTimestamp() >= max : view.maxTimestamp() == max;
+        if (view.isLogAppendTime() ? view.maxTimestamp() < 0 : !fits) {
             throw problem(
                     BatchProblem.TIMESTAMP,
                     "max timestamp " + view.maxTimestamp() + ", records have " + max);
@@ -217,9 +226,10 @@ public final class BatchValidator {
         }
         long timestamp = addTimestamp(input.readVarlong());
         int delta = input.readVarint();
-        if (delta != index) {
+        if (delta <= previousDelta || delta > view.lastOffsetDelta()) {
             throw problem(BatchProblem.OFFSET, "record " + index + " has offset delta " + delta);
         }
+        previousDelta = delta;
         skipNullable(index, end, "key");
         skipNullable(index, end, "value");
         skipHeaders(index, end);

@@ -196,6 +196,11 @@ public final class BatchView {
         return buffer.getInt(start + RecordBatchLayout.RECORD_COUNT);
     }
 
+    /** Whether some offsets of the batch have no record, as after compaction. */
+    public boolean isThinned() {
+        return recordCount() <= lastOffsetDelta();
+    }
+
     ByteBuffer buffer() {
         return buffer;
     }

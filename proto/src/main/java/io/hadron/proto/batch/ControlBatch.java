@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Control batches, which leaders write for their own use. Each takes one offset, and consumers
- * never see it.
+ * Control batches, which leaders write for their own use. Each but a gap takes one offset, and
+ * consumers never see it.
  *
  * <p>A control batch has one record with the key {version int16, type int16}, as in Kafka. Hadron
  * uses types from 100 on. Kafka's clients skip unknown types.
@@ -22,7 +22,7 @@ public final class ControlBatch {
     /** The type of the entries of a transaction controller. */
     public static final short DECISIONS = 102;
 
-    /** The type of the batch that a reader gets in place of a hidden one. It is never stored. */
+    /** The type of a {@link GapBatch}. A reader also gets a gap in place of a hidden batch. */
     public static final short GAP = 103;
 
     private static final short VERSION = 0;
@@ -54,17 +54,33 @@ public final class ControlBatch {
         return OptionalLong.of(value.getLong());
     }
 
+    /** Returns the type of a control batch, or -1 for any other batch. */
+    public static short typeOf(BatchView batch) {
+        if (!hasOneControlRecord(batch)) {
+            return -1;
+        }
+        return readType(open(batch));
+    }
+
+    private static boolean hasOneControlRecord(BatchView batch) {
+        return batch.isControl()
+                && batch.compression() == Compression.NONE
+                && batch.recordCount() == 1;
+    }
+
+    private static short readType(RecordInput input) {
+        return input.readVarint() == KEY_BYTES && readShort(input) == VERSION
+                ? readShort(input)
+                : -1;
+    }
+
     /** Returns the value of a control batch, or null if the batch has another type. */
     public static @Nullable ByteBuffer valueOf(BatchView batch, short type) {
-        if (!batch.isControl()
-                || batch.compression() != Compression.NONE
-                || batch.recordCount() != 1) {
+        if (!hasOneControlRecord(batch)) {
             return null;
         }
         RecordInput input = open(batch);
-        if (input.readVarint() != KEY_BYTES
-                || readShort(input) != VERSION
-                || readShort(input) != type) {
+        if (readType(input) != type) {
             return null;
         }
         int size = input.readVarint();

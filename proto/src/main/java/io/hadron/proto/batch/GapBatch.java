@@ -1,0 +1,53 @@
+package io.hadron.proto.batch;
+
+import java.nio.ByteBuffer;
+
+/**
+ * A control batch that takes the offsets of batches that compaction has removed. All its offsets
+ * belong to one term. Clients of any version skip a gap, like every control batch.
+ */
+public final class GapBatch {
+    /** The most offsets in one gap. */
+    public static final int MOST_OFFSETS = 1 << 30;
+
+    private GapBatch() {}
+
+    /**
+     * Creates a gap in a new heap buffer.
+     *
+     * @param end the first offset after the gap
+     * @param timestamp the latest timestamp of the removed batches, so that retention by time keeps
+     *     the gap as long as it would have kept them
+     */
+    public static ByteBuffer of(long base, long end, int leaderEpoch, long timestamp) {
+        if (base < 0 || end <= base || end - base > MOST_OFFSETS) {
+            throw new IllegalArgumentException("a gap from " + base + " to " + end);
+        }
+        ByteBuffer gap = ControlBatch.of(ControlBatch.GAP, new byte[0], Math.max(0, timestamp));
+        BatchView.setBaseOffset(gap, 0, base);
+        BatchView.setLeaderEpoch(gap, 0, leaderEpoch);
+        gap.putInt(RecordBatchLayout.LAST_OFFSET_DELTA, (int) (end - base - 1));
+        BatchView.putCrc(gap, 0, gap.limit());
+        return gap;
+    }
+
+    public static boolean is(BatchView batch) {
+        return ControlBatch.typeOf(batch) == ControlBatch.GAP;
+    }
+
+    /**
+     * Returns the part of a gap from {@code from} up to, not including, {@code end}.
+     *
+     * @throws IllegalArgumentException if the batch is no gap, or has none of these offsets
+     */
+    public static ByteBuffer cut(BatchView gap, long from, long end) {
+        if (!is(gap)) {
+            throw new IllegalArgumentException("only a gap can be cut: " + gap);
+        }
+        return of(
+                Math.max(from, gap.baseOffset()),
+                Math.min(end, gap.nextOffset()),
+                gap.leaderEpoch(),
+                gap.maxTimestamp());
+    }
+}
