@@ -1,6 +1,9 @@
 package io.hadron.storage;
 
+import io.hadron.storage.WriteRefusal.Reason;
 import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A change of a log or a state, as part of a {@link StoreWrite}. */
 public sealed interface StoreOp {
@@ -72,6 +75,88 @@ public sealed interface StoreOp {
             requireGroup(group);
             requireOffset(newEnd);
         }
+    }
+
+    /**
+     * Swaps stored batches for others with the same offsets. Must be the only operation of its
+     * write.
+     *
+     * @param batches in the order of the log, each between position and limit. Each batch takes the
+     *     place of one or more whole stored batches, and has no later timestamp than they have. The
+     *     low mark counts as the start of a batch
+     */
+    record Replace(long group, List<ByteBuffer> batches) implements StoreOp {
+        public Replace {
+            requireGroup(group);
+            batches = batches.stream().map(ByteBuffer::slice).toList();
+            if (batches.isEmpty()) {
+                throw new IllegalArgumentException("no batch to store");
+            }
+        }
+
+        public long bytes() {
+            return batches.stream().mapToLong(ByteBuffer::remaining).sum();
+        }
+
+        /**
+         * Returns the rule that the batches break in a log with these bounds, or null. The store
+         * checks the borders of batches.
+         */
+        public @Nullable WriteRefusal check(LogBounds bounds, StorageLimits limits) {
+            long next = bounds.lowMark();
+            for (ByteBuffer batch : batches) {
+                int size = batch.remaining();
+                if (size > limits.maxBatch()) {
+                    return new WriteRefusal(Reason.TOO_LARGE, group, "batch of " + size + " bytes");
+                }
+                if (size < BatchFrame.HEADER_BYTES) {
+                    return new WriteRefusal(Reason.BAD_BATCH, group, "batch of " + size + " bytes");
+                }
+                long base = BatchFrame.baseOffset(batch, 0);
+                long last = BatchFrame.lastOffset(batch, 0);
+                String problem = BatchFrame.headerProblem(batch, 0, size, base, last);
+                if (problem != null) {
+                    return new WriteRefusal(Reason.BAD_BATCH, group, problem);
+                }
+                if (base < next || last < base || last >= bounds.end()) {
+                    return misfit(batch);
+                }
+                next = last + 1;
+            }
+            return null;
+        }
+
+        /** The refusal for a batch whose offsets are not those of whole stored batches. */
+        public WriteRefusal misfit(ByteBuffer batch) {
+            return new WriteRefusal(
+                    Reason.BAD_CUT,
+                    group,
+                    "no whole batches at "
+                            + BatchFrame.baseOffset(batch, 0)
+                            + ".."
+                            + BatchFrame.lastOffset(batch, 0));
+        }
+    }
+
+    /**
+     * Ends a series of {@link Replace} with the true size of the batches from the low mark up to
+     * {@code end}, the end of a batch. A store may estimate the size of a log after a trim among
+     * replaced batches. Must be the only operation of its write.
+     *
+     * @param lowMark the low mark at the time of the count; the size is ignored if the mark has
+     *     moved
+     */
+    record SetSize(long group, long lowMark, long end, long bytes) implements StoreOp {
+        public SetSize {
+            requireGroup(group);
+            requireOffset(lowMark);
+            requireOffset(end);
+        }
+    }
+
+    /** Whether the operation must be the only one of its write. */
+    default boolean standsAlone() {
+        return this instanceof Replace || this instanceof SetSize;
     }
 
     /**

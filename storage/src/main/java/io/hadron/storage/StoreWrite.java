@@ -18,5 +18,10 @@ public record StoreWrite(List<StoreOp> ops, WriteCompletion completion, boolean 
         if (ops.isEmpty()) {
             throw new IllegalArgumentException("a write needs at least one operation");
         }
+        for (int i = 0; ops.size() > 1 && i < ops.size(); i++) {
+            if (ops.get(i).standsAlone()) {
+                throw new IllegalArgumentException(ops.get(i) + " needs a write of its own");
+            }
+        }
     }
 }

@@ -17,7 +17,10 @@ public record WriteRefusal(Reason reason, long group, String detail) {
         BAD_BATCH,
         /** A batch, key or value exceeds its limit. */
         TOO_LARGE,
-        /** A truncation below the low mark, or after an append in the same write. */
+        /**
+         * A truncation below the low mark, or after an append in the same write; a replacement of
+         * anything but whole batches.
+         */
         BAD_CUT
     }
 }

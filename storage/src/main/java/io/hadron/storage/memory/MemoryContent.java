@@ -98,6 +98,8 @@ final class MemoryContent implements DiskView {
                 case StoreOp.ClearState clear -> states.remove(clear.group());
                 case StoreOp.TrimPrefix trim -> logOf(trim).trim(trim.newLowMark());
                 case StoreOp.TruncateSuffix cut -> logOf(cut).truncate(cut.newEnd());
+                case StoreOp.Replace replace -> replace.batches().forEach(logOf(replace)::cover);
+                case StoreOp.SetSize _ -> {} // sizes in memory are exact
                 case StoreOp.DropLog drop -> {
                     logs.remove(drop.group());
                     states.remove(drop.group());
@@ -117,12 +119,17 @@ final class MemoryContent implements DiskView {
 
     private static StoreOp owned(StoreOp op) {
         return switch (op) {
-            case StoreOp.Append append -> {
-                ByteBuffer source = append.batch().duplicate();
-                ByteBuffer copy = ByteBuffer.allocate(source.remaining()).put(source).clear();
-                yield new StoreOp.Append(
-                        append.group(), append.baseOffset(), append.lastOffset(), copy);
-            }
+            case StoreOp.Append append ->
+                    new StoreOp.Append(
+                            append.group(),
+                            append.baseOffset(),
+                            append.lastOffset(),
+                            copyOf(append.batch()));
+            case StoreOp.Replace replace ->
+                    new StoreOp.Replace(
+                            replace.group(),
+                            replace.batches().stream().map(MemoryContent::copyOf).toList());
+            case StoreOp.SetSize size -> size;
             case StoreOp.PutState put ->
                     new StoreOp.PutState(put.group(), put.key().clone(), put.value().clone());
             case StoreOp.DeleteState delete ->
@@ -132,6 +139,10 @@ final class MemoryContent implements DiskView {
             case StoreOp.TruncateSuffix cut -> cut;
             case StoreOp.DropLog drop -> drop;
         };
+    }
+
+    private static ByteBuffer copyOf(ByteBuffer batch) {
+        return ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).clear();
     }
 
     /** Checks a write without applying it. Returns the broken rule, or null. */
@@ -165,7 +176,8 @@ final class MemoryContent implements DiskView {
                             Arrays.fill(log, 0);
                             yield null;
                         }
-                        case StoreOp.DeleteState _, StoreOp.ClearState _ -> null;
+                        case StoreOp.Replace replace -> checkReplace(replace, limits);
+                        case StoreOp.DeleteState _, StoreOp.ClearState _, StoreOp.SetSize _ -> null;
                     };
         }
         return refusal;
@@ -216,6 +228,21 @@ final class MemoryContent implements DiskView {
                     Reason.BAD_CUT, op.group(), "cut at " + op.newEnd() + ", low mark " + log[0]);
         }
         log[1] = first.base();
+        return null;
+    }
+
+    private @Nullable WriteRefusal checkReplace(StoreOp.Replace op, StorageLimits limits) {
+        WriteRefusal refusal = op.check(bounds(op.group()), limits);
+        if (refusal != null) {
+            return refusal;
+        }
+        MemoryLog log = logOf(op);
+        for (ByteBuffer batch : op.batches()) {
+            if (!log.isBorder(BatchFrame.baseOffset(batch, 0))
+                    || !log.isBorder(BatchFrame.lastOffset(batch, 0) + 1)) {
+                return op.misfit(batch);
+            }
+        }
         return null;
     }
 }

@@ -95,4 +95,19 @@ final class MemoryLog {
     void replace(StoredBatch batch) {
         byLastOffset.replace(batch.last(), batch);
     }
+
+    /** Whether a batch ends before this offset, or the log begins there. */
+    boolean isBorder(long offset) {
+        return offset == lowMark || byLastOffset.containsKey(offset - 1);
+    }
+
+    /** Stores a batch in place of the batches with its offsets. */
+    void cover(ByteBuffer bytes) {
+        var batch =
+                new StoredBatch(
+                        BatchFrame.baseOffset(bytes, 0), BatchFrame.lastOffset(bytes, 0), bytes);
+        remove(byLastOffset.subMap(batch.base(), true, batch.last(), true));
+        byLastOffset.put(batch.last(), batch);
+        sizeBytes += batch.size();
+    }
 }

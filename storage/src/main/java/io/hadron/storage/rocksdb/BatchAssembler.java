@@ -90,6 +90,9 @@ final class BatchAssembler implements AutoCloseable {
      * which must then contain all earlier changes of the log.
      */
     boolean needsCommitBefore(StoreWrite write) {
+        if (startsCommit(write)) {
+            return true;
+        }
         for (StoreOp op : write.ops()) {
             if (op instanceof StoreOp.TruncateSuffix cut) {
                 StoredLog log = logs.get(cut.group());
@@ -99,6 +102,11 @@ final class BatchAssembler implements AutoCloseable {
             }
         }
         return false;
+    }
+
+    /** Whether nothing may precede the write in its commit, not even internal work. */
+    static boolean startsCommit(StoreWrite write) {
+        return write.ops().getFirst().standsAlone();
     }
 
     /**
@@ -151,6 +159,11 @@ final class BatchAssembler implements AutoCloseable {
             case StoreOp.TrimPrefix trim -> trim(trim);
             case StoreOp.TruncateSuffix cut -> truncate(cut);
             case StoreOp.DropLog drop -> drop(drop);
+            case StoreOp.Replace replace -> replace(replace);
+            case StoreOp.SetSize size -> {
+                Replacement.setSize(engine, work(size.group()), size, batch);
+                yield null;
+            }
         };
     }
 
@@ -187,17 +200,39 @@ final class BatchAssembler implements AutoCloseable {
                 .putLong(log.endPosition)
                 .putLong(log.maxTimestampMs)
                 .flip();
+        putBatch(op.group(), payload);
+        appended.add(log);
+        return null;
+    }
+
+    private @Nullable WriteRefusal replace(StoreOp.Replace op)
+            throws RocksDBException, IOException {
+        Replacement replacement = new Replacement(engine, work(op.group()), op);
+        WriteRefusal refusal = replacement.prepare(limits);
+        if (refusal == null) {
+            replacement.write(
+                    batch,
+                    payloads,
+                    (reused, payload) -> {
+                        key.clear().put(reused).flip();
+                        putBatch(op.group(), payload);
+                    });
+        }
+        return refusal;
+    }
+
+    /** Stores a batch, or a pointer to it, under {@link #key}. */
+    private void putBatch(long group, ByteBuffer payload) throws RocksDBException, IOException {
+        int size = payload.remaining();
         if (size >= pointFrom) {
-            putPointer(
-                    payloads.append(op.group(), op.baseOffset(), op.lastOffset(), payload),
-                    payload);
+            long base = BatchFrame.baseOffset(payload, payload.position());
+            long last = BatchFrame.lastOffset(payload, payload.position());
+            putPointer(payloads.append(group, base, last, payload), payload);
             pointedBytes += size;
         } else {
             putLog(payload, size);
         }
-        appended.add(log);
         bytes += size;
-        return null;
     }
 
     private void putPointer(PayloadPointer pointer, ByteBuffer payload) throws RocksDBException {
@@ -284,7 +319,7 @@ final class BatchAssembler implements AutoCloseable {
             log.lowMark = op.newLowMark();
             log.lowMoved = true;
         }
-        batch.put(engine.meta(), Keys.group(op.group()), Keys.group(log.lowMark));
+        batch.put(engine.meta(), Keys.group(op.group()), log.row());
         return null;
     }
 
@@ -293,54 +328,7 @@ final class BatchAssembler implements AutoCloseable {
         if (appended.contains(log)) {
             return refuse(Reason.BAD_CUT, op, "a truncation after an append in one write");
         }
-        if (op.newEnd() >= log.end) {
-            return null;
-        }
-        if (op.newEnd() < log.lowMark) {
-            return refuse(
-                    Reason.BAD_CUT, op, "cut at " + op.newEnd() + ", low mark " + log.lowMark);
-        }
-        long formerEnd = log.endPosition;
-        try (LogCursor cursor = LogCursor.ofPositions(engine, op.group(), log.lowMark, log.end)) {
-            if (cursor.seekBefore(op.newEnd())) {
-                log.end = cursor.lastOffset() + 1;
-                log.endPosition = cursor.position();
-                log.maxTimestampMs = cursor.maxTimestampSoFarMs();
-            } else if (reachesBelow(log, cursor)) {
-                return refuse(
-                        Reason.BAD_CUT,
-                        op,
-                        "the batch at " + op.newEnd() + " reaches below the low mark");
-            } else {
-                log.endPosition = cursor.position() - cursor.readHead();
-                log.end = log.lowMark;
-                log.maxTimestampMs = Long.MIN_VALUE;
-            }
-        }
-        log.removedBytes += formerEnd - log.endPosition;
-        batch.deleteRange(
-                engine.log(),
-                Keys.logSeek(op.group(), op.newEnd()),
-                Keys.logSeek(op.group(), Long.MAX_VALUE));
-        return null;
-    }
-
-    /**
-     * Moves the cursor to the first batch of the log.
-     *
-     * @return whether the batch begins below the low mark
-     */
-    private static boolean reachesBelow(StoredLog log, LogCursor cursor) throws RocksDBException {
-        if (!cursor.seek(log.lowMark)) {
-            throw new RocksDBException(
-                    "the batch at offset "
-                            + log.lowMark
-                            + " of control group "
-                            + log.group
-                            + " is missing");
-        }
-        cursor.readHead();
-        return !cursor.isDamaged() && BatchFrame.baseOffset(cursor.head(), 0) < log.lowMark;
+        return Truncation.add(engine, log, op, batch);
     }
 
     private @Nullable WriteRefusal drop(StoreOp.DropLog op) throws RocksDBException {

@@ -119,8 +119,8 @@ final class CommitWriter {
     }
 
     private static long payloadBytes(StoreWrite write) {
-        long bytes = 0;
         List<StoreOp> ops = write.ops();
+        long bytes = ops.getFirst() instanceof StoreOp.Replace replace ? replace.bytes() : 0;
         for (int i = 0; i < ops.size(); i++) {
             bytes += ops.get(i) instanceof StoreOp.Append append ? append.batch().remaining() : 0;
         }
@@ -169,7 +169,9 @@ final class CommitWriter {
                         queuedBytes.get() >= policy.commitBytes()
                                 ? policy.batchBytes()
                                 : Integer.MAX_VALUE);
-                gatherInternalWrite();
+                if (first == null || !BatchAssembler.startsCommit(first)) {
+                    gatherInternalWrite();
+                }
                 carried = gather(first);
                 commit();
             }

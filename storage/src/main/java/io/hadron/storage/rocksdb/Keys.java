@@ -13,7 +13,8 @@ import java.nio.ByteBuffer;
  *       and every truncation is a range of keys. With position and time in the key, sizes survive a
  *       crash, and a binary search finds offsets by time and by size without another index.
  *   <li>state: control group, then the key of the entry.
- *   <li>meta: control group; the value is the low mark.
+ *   <li>meta: control group; the value is the low mark, then the {@link ThinnedPart} if the log has
+ *       one.
  * </ul>
  */
 final class Keys {

@@ -30,7 +30,9 @@ final class LogTable {
             for (it.seekToFirst(); it.isValid() && !PayloadRow.isKey(it.key()); it.next()) {
                 StoredLog log = new StoredLog(ByteBuffer.wrap(it.key()).getLong());
                 log.registered = true;
-                log.emptyAt(ByteBuffer.wrap(it.value()).getLong());
+                ByteBuffer row = ByteBuffer.wrap(it.value());
+                log.emptyAt(row.getLong());
+                log.thinned = ThinnedPart.read(row);
                 found.add(log);
             }
             it.status();

@@ -59,7 +59,7 @@ final class PayloadReclaimer {
     void drop() throws RocksDBException, IOException {
         for (PayloadFile file : files.sealed()) {
             PayloadRow witness = witnesses.get(file.number());
-            if (witness != null && witness.isWanted(logs)) {
+            if (witness != null && isStillWanted(witness)) {
                 continue;
             }
             List<PayloadRow> wanted = wanted(file);
@@ -69,6 +69,15 @@ final class PayloadReclaimer {
                 witnesses.put(file.number(), wanted.getLast());
             }
         }
+    }
+
+    private boolean isStillWanted(PayloadRow witness) throws RocksDBException {
+        StoredLog log = logs.get(witness.group());
+        PayloadRow now =
+                log != null && log.rowsLowered
+                        ? files.table().get(witness.file(), witness.group())
+                        : witness;
+        return now != null && now.isWanted(logs);
     }
 
     private void drop(PayloadFile file) throws RocksDBException, IOException {

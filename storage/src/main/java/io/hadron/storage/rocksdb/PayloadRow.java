@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  *
  * @param first base offset of the log's first batch in the file; batches in other files may lie
  *     between the first and the last
- * @param bytes total size of these batches
+ * @param bytes total size of these batches, without the replaced ones
  * @param end position in the file after the last of these batches
  */
 record PayloadRow(long file, long group, long first, long last, long bytes, long end) {
@@ -25,7 +25,7 @@ record PayloadRow(long file, long group, long first, long last, long bytes, long
         return key(file, 0);
     }
 
-    private static byte[] key(long file, long group) {
+    static byte[] key(long file, long group) {
         return ByteBuffer.allocate(KEY_BYTES).putLong(TABLE).putLong(file).putLong(group).array();
     }
 
@@ -64,10 +64,14 @@ record PayloadRow(long file, long group, long first, long last, long bytes, long
                 Math.max(end, more.end));
     }
 
+    PayloadRow without(long replacedBytes) {
+        return new PayloadRow(file, group, first, last, bytes - replacedBytes, end);
+    }
+
     /** Whether the log may still contain some of these batches. */
     boolean isWanted(LogTable logs) {
         StoredLog log = logs.get(group);
-        return log != null && log.bounds().lowMark() <= last;
+        return log != null && bytes > 0 && log.bounds().lowMark() <= last;
     }
 
     /** The estimated size of the batches that the log still contains. */

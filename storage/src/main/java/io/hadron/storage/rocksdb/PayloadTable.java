@@ -1,5 +1,6 @@
 package io.hadron.storage.rocksdb;
 
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -45,6 +46,12 @@ final class PayloadTable {
             }
             it.status();
         }
+    }
+
+    @Nullable PayloadRow get(long file, long group) throws RocksDBException {
+        byte[] key = PayloadRow.key(file, group);
+        byte[] value = db.get(family, key);
+        return value == null ? null : PayloadRow.of(key, value);
     }
 
     /** Adds a row to the batch with the pointers that the row counts. */

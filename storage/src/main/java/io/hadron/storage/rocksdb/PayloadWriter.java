@@ -153,6 +153,18 @@ final class PayloadWriter implements AutoCloseable {
         }
     }
 
+    /** Subtracts replaced batches from a log's row. Must precede the appends of the commit. */
+    void lower(WriteBatch batch, long file, long group, long bytes) throws RocksDBException {
+        PayloadRow row = files.table().get(file, group);
+        if (row != null) {
+            PayloadRow lowered = row.without(bytes);
+            files.table().put(batch, lowered);
+            if (file == number) {
+                rows.put(group, lowered);
+            }
+        }
+    }
+
     private void writeOut(FileChannel file, ByteBuffer from) throws IOException {
         from.flip();
         while (from.hasRemaining()) {

@@ -1,6 +1,8 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.LogBounds;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -47,6 +49,18 @@ final class StoredLog {
     /** Whether the low mark of this log is stored in the database. */
     boolean registered;
 
+    /** Null if the log has no replaced batches. */
+    @Nullable ThinnedPart thinned;
+
+    /** Size of the replaced batches that are not part of {@link #removedBytes} yet. */
+    long replacedBytes;
+
+    /**
+     * Whether this process has lowered a {@link PayloadRow} of the log. Any thread may read this.
+     */
+    volatile boolean rowsLowered;
+
+    private @Nullable ThinnedPart savedThinned;
     private final long[] saved = new long[6];
     private boolean savedLowMoved;
     private boolean savedRegistered;
@@ -68,13 +82,32 @@ final class StoredLog {
     }
 
     void publish() {
-        published = new LogBounds(lowMark, end, Math.max(0, endPosition - lowPosition));
+        published = new LogBounds(lowMark, end, sizeBytes());
+    }
+
+    long sizeBytes() {
+        return Math.max(
+                0,
+                thinned == null
+                        ? endPosition - lowPosition
+                        : thinned.logBytes(lowPosition, endPosition));
+    }
+
+    /** The value of the log's row in the database. */
+    byte[] row() {
+        return thinned == null
+                ? Keys.group(lowMark)
+                : thinned.write(
+                                ByteBuffer.allocate(Long.BYTES + ThinnedPart.BYTES)
+                                        .putLong(lowMark))
+                        .array();
     }
 
     /** Empties the log, which then begins and ends at an offset. */
     void emptyAt(long offset) {
         lowMark = offset;
         end = offset;
+        thinned = null;
         lowPosition = endPosition;
     }
 
@@ -107,6 +140,7 @@ final class StoredLog {
         saved[4] = maxTimestampMs;
         saved[5] = deletedPosition;
         savedLowMoved = lowMoved;
+        savedThinned = thinned;
         savedRegistered = registered;
         return true;
     }
@@ -119,6 +153,7 @@ final class StoredLog {
         maxTimestampMs = saved[4];
         deletedPosition = saved[5];
         lowMoved = savedLowMoved;
+        thinned = savedThinned;
         registered = savedRegistered;
     }
 

@@ -115,6 +115,8 @@ final class SimStore implements Store {
                             case StoreOp.TrimPrefix _,
                                     StoreOp.TruncateSuffix _,
                                     StoreOp.DropLog _,
+                                    StoreOp.Replace _,
+                                    StoreOp.SetSize _,
                                     StoreOp.ClearState _,
                                     StoreOp.DeleteState _ ->
                                     op.toString();
@@ -159,7 +161,7 @@ final class SimStore implements Store {
                 }
                 return known;
             }
-            case StoreOp.DeleteState _ -> {
+            case StoreOp.DeleteState _, StoreOp.Replace _, StoreOp.SetSize _ -> {
                 return known;
             }
         }
