@@ -14,6 +14,7 @@ public final class TransactionIds {
     public static final String STREAM = "_hadron/transactions";
 
     private static final long MARK = 1L << 61;
+    private static final long KAFKA = 1L << 51;
     private static final int COUNTER_BITS = 52;
     private static final int CONTROLLERS = 512;
     private static final int DIGITS = 10;
@@ -29,6 +30,23 @@ public final class TransactionIds {
     /** Returns the partition of the controller that gave out the id. */
     public static int controller(long id) {
         return (int) (id >>> COUNTER_BITS) & (CONTROLLERS - 1);
+    }
+
+    /**
+     * Returns the lowest producer id that a controller gives to Kafka's transactional producers.
+     */
+    public static long firstOfKafka(int controller) {
+        return first(controller) | KAFKA;
+    }
+
+    /** Whether the id names a transactional producer of Kafka's protocol: bit 51 is set too. */
+    public static boolean isKafka(long id) {
+        return (id & -MARK) == MARK && (id & KAFKA) != 0;
+    }
+
+    /** Returns the partition of the controller that keeps one of Kafka's transactional ids. */
+    public static int controllerOf(String transactionalId, int controllers) {
+        return Math.floorMod(transactionalId.hashCode(), controllers);
     }
 
     public static String text(long id) {

@@ -32,7 +32,9 @@ public final class Failures {
         return switch (reason) {
             case NOT_LEADER -> ErrorCode.NOT_LEADER;
             case DISK_FULL -> ErrorCode.STORAGE_FULL;
-            case BACKPRESSURE -> ErrorCode.BACKPRESSURE;
+            case NOT_IN_TRANSACTION -> ErrorCode.TRANSACTION_ENDED;
+            case UNKNOWN_TRANSACTIONAL_ID -> ErrorCode.UNKNOWN_TRANSACTION;
+            case BACKPRESSURE, TRANSACTION_ENDING -> ErrorCode.BACKPRESSURE;
             case TOO_MANY_PRODUCERS -> ErrorCode.OVERLOADED;
             case TOO_LARGE -> ErrorCode.BATCH_TOO_LARGE;
             case PARTITIONS_CHANGED -> ErrorCode.PARTITIONS_CHANGED;

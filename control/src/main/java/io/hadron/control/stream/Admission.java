@@ -6,6 +6,7 @@ import io.hadron.core.partition.AckResult;
 import io.hadron.core.partition.AckTracker;
 import io.hadron.core.partition.AppendOutcome;
 import io.hadron.core.partition.AppendRefusal;
+import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ids.BatchIds;
@@ -48,6 +49,15 @@ final class Admission {
     }
 
     void admit(ProduceCall call) {
+        KafkaParticipant kafka = call.batch().isKafkaIntent() ? partition.kafka() : null;
+        if (kafka == null) {
+            admitNow(call);
+        } else {
+            kafka.produce(call, this::admitNow);
+        }
+    }
+
+    private void admitNow(ProduceCall call) {
         ReplicaLog log = partition.log();
         AppendOutcome outcome;
         IdState known = partition.isServing() ? partition.ids() : null;
@@ -143,8 +153,10 @@ final class Admission {
     }
 
     private void hold(ProduceCall call, long base, long last) {
-        partition.intents().appended(new Intent(call.batch().producerId(), base, last + 1));
-        partition.participant().watch();
+        BatchInfo batch = call.batch();
+        partition
+                .participant()
+                .appended(new Intent(batch.producerId(), base, last + 1, batch.producerEpoch()));
         ProduceAnswer answer = call.answer();
         if (answer.wantsOffset()) {
             answer.admitted(base);

@@ -3,6 +3,7 @@ package io.hadron.control.stream;
 import io.hadron.core.model.Ending;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.Marker;
+import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.proto.wire.peer.TxDecision;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class PartitionParticipant {
     private final StreamClock clock;
     private final TransactionOutbox outbox;
     private final Inquiry inquiry;
+    private final KafkaParticipant kafka;
 
     /** For the next marker: whether the intent at a base offset is kept. */
     private final Map<Long, Boolean> verdicts = new LinkedHashMap<>();
@@ -53,15 +55,41 @@ final class PartitionParticipant {
         this.clock = services.clock();
         this.outbox =
                 new TransactionOutbox(partition.log().group(), partition.shard(), services.post());
-        this.inquiry =
-                new Inquiry(
-                        partition.shard(),
-                        outbox,
-                        () -> stopped ? List.of() : partition.intents().transactions());
+        this.inquiry = new Inquiry(partition.shard(), outbox, this::nativeTransactions);
+        this.kafka = new KafkaParticipant(partition, services);
     }
 
-    /** Reports that the log has open intents. */
-    void watch() {
+    /** The native machine would answer a question about one of Kafka's producers with "drop". */
+    private List<Long> nativeTransactions() {
+        return stopped
+                ? List.of()
+                : partition.intents().transactions().stream()
+                        .filter(id -> !TransactionIds.isKafka(id))
+                        .toList();
+    }
+
+    KafkaParticipant kafka() {
+        return kafka;
+    }
+
+    /** Takes over the open intents of earlier terms. */
+    void resume() {
+        watch();
+        if (partition.intents().transactions().stream().anyMatch(TransactionIds::isKafka)) {
+            kafka.watch();
+        }
+    }
+
+    /** Registers an intent that this leader has appended. */
+    void appended(Intent intent) {
+        partition.intents().appended(intent);
+        watch();
+        if (TransactionIds.isKafka(intent.transaction())) {
+            kafka.watch();
+        }
+    }
+
+    private void watch() {
         inquiry.start();
         if (!graceRuns) {
             graceRuns = true;
@@ -90,6 +118,10 @@ final class PartitionParticipant {
     }
 
     void received(TransactionMessage message) {
+        if (message.hasKafka()) {
+            kafka.received(message.getFrom(), message.getKafka());
+            return;
+        }
         for (TxDecision decision : message.getDecisionsList()) {
             Set<Long> named = new HashSet<>(decision.getBaseOffsetsList());
             for (Intent intent : partition.intents().openOf(decision.getId())) {
@@ -138,7 +170,9 @@ final class PartitionParticipant {
                                                 .addDone(each.transaction())));
     }
 
-    /** Asks for the end of the transactions that keep retention from reaching this offset. */
+    /**
+     * Asks for the end of the native transactions that keep retention from reaching this offset.
+     */
     void obstructed(long wantedLowMark) {
         partition.intents().open().headMap(wantedLowMark).values().stream()
                 .map(Intent::transaction)
@@ -153,5 +187,6 @@ final class PartitionParticipant {
 
     void stop() {
         stopped = true;
+        kafka.stop();
     }
 }

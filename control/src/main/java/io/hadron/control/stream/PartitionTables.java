@@ -8,6 +8,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.proto.batch.BatchView;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class PartitionTables {
     private final PartitionMachine machine;
     private final ReplicaLog log;
     private final StreamClock clock;
+    private final PartitionLimits limits;
     private final ProducerState producers;
     private final BatchView view = new BatchView();
     private TransactionState transactions;
@@ -38,6 +40,7 @@ final class PartitionTables {
         this.machine = machine;
         this.log = partition.log();
         this.clock = services.clock();
+        this.limits = services.limits();
         this.producers =
                 new ProducerState(
                         log.group(),
@@ -45,7 +48,7 @@ final class PartitionTables {
                         services.logs().reader(),
                         log.sizes().messageBytes());
         this.transactions =
-                new TransactionState(partition.place(), log, state, true, this::decided);
+                new TransactionState(partition.place(), log, state, true, clock, this::decided);
         try {
             loadIds(state);
             producers.load(state, machine, transactions, ids, clock.millis());
@@ -104,16 +107,25 @@ final class PartitionTables {
 
     void replaced(StoredState state) {
         ProducerState.restore(machine, state, clock.millis());
-        transactions = new TransactionState(partition.place(), log, state, false, this::decided);
+        transactions =
+                new TransactionState(partition.place(), log, state, false, clock, this::decided);
         loadIds(state);
     }
 
     /** Forgets idle producers and old ids, stores the tables, and frees unused pages. */
     void tidy() {
         machine.expireProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
-        if (partition.heap().isFullFor(Use.PRODUCERS)) {
+        boolean full = partition.heap().isFullFor(Use.PRODUCERS);
+        if (full) {
             machine.evictProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
         }
+        long idleMs = full ? limits.retryHorizonMs() : limits.producerExpiryMs();
+        transactions
+                .lastMarkers()
+                .expire(
+                        clock.millis() - idleMs,
+                        PRODUCERS_EXPIRED_PER_CHECK,
+                        transactions.intents().transactions()::contains);
         expireIds();
         checkpoint();
         transactions.evict();

@@ -2,6 +2,7 @@ package io.hadron.control.stream;
 
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.proto.wire.Failure;
+import org.jspecify.annotations.Nullable;
 
 /** Receives the result of one produced batch, on the partition's shard. */
 public interface ProduceAnswer {
@@ -41,5 +42,13 @@ public interface ProduceAnswer {
      */
     default boolean followsCommitted() {
         return false;
+    }
+
+    /**
+     * The claim of a batch in one of Kafka's transactions. Null if the sender has {@linkplain
+     * KafkaParticipant#join joined} by itself.
+     */
+    default @Nullable TransactionClaim claim() {
+        return null;
     }
 }

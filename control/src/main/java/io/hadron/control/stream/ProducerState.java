@@ -10,6 +10,7 @@ import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ProducerChange;
 import io.hadron.core.partition.ProducerCheckpoint;
 import io.hadron.core.partition.ProducerRecord;
+import io.hadron.proto.TransactionIds;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.storage.LogBounds;
 import io.hadron.storage.StoreOp;
@@ -179,19 +180,21 @@ final class ProducerState {
     /** Extracts the metadata of a logged batch for the machine. */
     static BatchInfo info(BatchView batch) {
         int count = batch.lastOffsetDelta() + 1;
-        if (batch.isTransactional()) {
+        if (batch.isTransactional() && !TransactionIds.isKafka(batch.producerId())) {
             return BatchInfo.intent(
                     count, batch.sizeBytes(), batch.maxTimestamp(), batch.producerId());
         }
         return batch.producerId() < 0
                 ? BatchInfo.plain(count, batch.sizeBytes(), batch.maxTimestamp())
-                : BatchInfo.idempotent(
+                : new BatchInfo(
                         count,
                         batch.sizeBytes(),
                         batch.maxTimestamp(),
                         batch.producerId(),
                         batch.producerEpoch(),
-                        batch.baseSequence());
+                        batch.baseSequence(),
+                        batch.isTransactional(),
+                        false);
     }
 
     private static byte[] key(long producerId) {

@@ -131,6 +131,11 @@ public final class StreamController implements LogListener {
         return current;
     }
 
+    /** The part of this term's leader in Kafka's transactions; null unless this replica serves. */
+    public @Nullable KafkaParticipant kafka() {
+        return isServing() ? participant().kafka() : null;
+    }
+
     @Nullable PartitionParticipant participantOrNull() {
         return participant;
     }
@@ -184,7 +189,7 @@ public final class StreamController implements LogListener {
         serving.start(log.committedEnd());
         shard.atTurnEnd(awaitingTerm::drain);
         if (!intents().transactions().isEmpty()) {
-            participant().watch();
+            participant().resume();
         }
         watchers.wake();
     }

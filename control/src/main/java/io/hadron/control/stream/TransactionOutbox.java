@@ -57,6 +57,10 @@ public final class TransactionOutbox {
      * controller yet.
      */
     public void toController(long transaction, Consumer<TransactionMessage.Builder> item) {
+        toController(transaction, 0, item);
+    }
+
+    void toController(long transaction, int extraBytes, Consumer<TransactionMessage.Builder> item) {
         MetadataView view = post.metadata();
         SchemaObject.StreamInfo stream = view.stream(TransactionStream.NAME);
         ControlGroup controller =
@@ -67,7 +71,7 @@ public final class TransactionOutbox {
                                 stream.id(),
                                 TransactionIds.controller(transaction));
         if (controller != null) {
-            item.accept(to(controller.id().value(), 0));
+            item.accept(to(controller.id().value(), extraBytes));
         }
     }
 

@@ -5,8 +5,10 @@ import io.hadron.control.log.StoredState;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.machine.PagedBits;
 import io.hadron.core.machine.StateTable;
+import io.hadron.core.model.KafkaMarker;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
+import io.hadron.core.partition.LastMarkers;
 import io.hadron.core.partition.Marker;
 import io.hadron.core.transaction.DecisionTable;
 import io.hadron.core.transaction.TransactionEntry;
@@ -37,13 +39,16 @@ public final class TransactionState {
     private static final byte MARKERS = 'm';
     private static final byte DECISIONS = 'x';
     private static final byte COMMITTED = 'c';
+    private static final byte LAST_MARKERS = 'f';
 
     /** The effect of the batch at this offset, which waits for its commit. */
     private record Uncommitted(long offset, Runnable apply) {}
 
     private final ReplicaLog log;
     private final Consumer<Intent> onDecided;
+    private final StreamClock clock;
     private final IntentTable intents;
+    private final LastMarkers lastMarkers = new LastMarkers(new Rows(LAST_MARKERS));
     private final @Nullable DecisionTable decisions;
     private final Deque<Uncommitted> uncommitted = new ArrayDeque<>(1);
     private long appliedEnd;
@@ -60,7 +65,9 @@ public final class TransactionState {
             ReplicaLog log,
             StoredState state,
             boolean onDisk,
+            StreamClock clock,
             Consumer<Intent> onDecided) {
+        this.clock = clock;
         this.log = log;
         this.onDecided = onDecided;
         this.appliedEnd = ProducerState.appliedIfReadable(state);
@@ -83,6 +90,7 @@ public final class TransactionState {
                             case DROPPED -> dropped.restore(number, value, onDisk);
                             case MARKERS -> markers.restore(number, value, onDisk);
                             case COMMITTED -> committed.restore(number, value, onDisk);
+                            case LAST_MARKERS -> lastMarkers.restore(value, clock.millis());
                             case DECISIONS -> decisions().restore(value);
                             default ->
                                     throw new IllegalArgumentException(
@@ -105,6 +113,10 @@ public final class TransactionState {
         return intents;
     }
 
+    public LastMarkers lastMarkers() {
+        return lastMarkers;
+    }
+
     /** The state of the transaction controller whose log this is. */
     public DecisionTable decisions() {
         if (decisions == null) {
@@ -119,6 +131,11 @@ public final class TransactionState {
         return appliedEnd;
     }
 
+    /** The tables contain all control batches so far once {@link #appliedEnd} is at this offset. */
+    long pendingEnd() {
+        return uncommitted.isEmpty() ? 0 : uncommitted.getLast().offset() + 1;
+    }
+
     /** Registers a batch that was replicated, or found in the log at the start. */
     void logged(BatchView batch) {
         long offset = batch.baseOffset();
@@ -128,7 +145,9 @@ public final class TransactionState {
         if (batch.isControl()) {
             control(batch, offset);
         } else if (batch.isTransactional()) {
-            intents.appended(new Intent(batch.producerId(), offset, batch.nextOffset()));
+            intents.appended(
+                    new Intent(
+                            batch.producerId(), offset, batch.nextOffset(), batch.producerEpoch()));
         }
     }
 
@@ -141,6 +160,8 @@ public final class TransactionState {
                     decisions == null
                             ? effect(offset, Marker.decode(value), () -> {})
                             : effect(offset, TransactionEntryCodec.decode(value), () -> {}));
+        } else if ((value = ControlBatch.valueOf(batch, ControlBatch.KAFKA_MARKER)) != null) {
+            uncommitted.add(effect(offset, KafkaMarker.decode(value), () -> {}));
         }
     }
 
@@ -171,6 +192,25 @@ public final class TransactionState {
                 ControlBatch.of(
                         ControlBatch.DECISIONS, TransactionEntryCodec.encode(entries), nowMs);
         uncommitted.add(effect(log.appendControl(batch), entries, committed));
+    }
+
+    /** Appends a marker of Kafka's transactions in the same way. Returns its offset. */
+    long append(KafkaMarker marker, long nowMs, Runnable committed) {
+        long offset =
+                log.appendControl(
+                        ControlBatch.of(ControlBatch.KAFKA_MARKER, marker.encode(), nowMs));
+        uncommitted.add(effect(offset, marker, committed));
+        return offset;
+    }
+
+    private Uncommitted effect(long offset, KafkaMarker marker, Runnable then) {
+        return new Uncommitted(
+                offset,
+                () -> {
+                    lastMarkers.committed(marker, clock.millis());
+                    intents.marked(offset, marker).forEach(onDecided);
+                    then.run();
+                });
     }
 
     private Uncommitted effect(long offset, Marker marker, Runnable then) {
@@ -213,6 +253,7 @@ public final class TransactionState {
     /** Writes the changes. The caller stores {@link #appliedEnd} in the same write. */
     void store() {
         intents.store(appliedEnd);
+        lastMarkers.store();
         if (decisions != null) {
             decisions.store();
         }

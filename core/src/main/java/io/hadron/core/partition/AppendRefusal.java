@@ -39,5 +39,11 @@ public enum AppendRefusal {
      * and from sequence 0. A retry may already be in the log, so only the application can decide
      * whether to resend it.
      */
-    UNKNOWN_PRODUCER
+    UNKNOWN_PRODUCER,
+    /** The controller does not know the transactional id, or knows another producer id for it. */
+    UNKNOWN_TRANSACTIONAL_ID,
+    /** The producer has no open transaction that includes the partition. */
+    NOT_IN_TRANSACTION,
+    /** The producer's previous transaction has not ended in all its partitions yet. */
+    TRANSACTION_ENDING
 }

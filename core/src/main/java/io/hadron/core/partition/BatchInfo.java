@@ -1,5 +1,7 @@
 package io.hadron.core.partition;
 
+import io.hadron.core.model.ProducerEpoch;
+
 /**
  * The header fields of a record batch that a partition needs. The batch itself has already been
  * validated.
@@ -68,7 +70,7 @@ public record BatchInfo(
     }
 
     public boolean isIdempotent() {
-        return producerId != NO_PRODUCER && !transactional;
+        return producerId != NO_PRODUCER && (!transactional || isKafkaIntent());
     }
 
     /**
@@ -83,5 +85,10 @@ public record BatchInfo(
     /** Whether the batch is transactional and its producer id is the id of a transaction. */
     public boolean isIntent() {
         return transactional && producerId >>> 61 == 1;
+    }
+
+    /** Whether the batch belongs to one of Kafka's transactions. Such an intent has a sequence. */
+    public boolean isKafkaIntent() {
+        return transactional && ProducerEpoch.isKafka(producerId);
     }
 }

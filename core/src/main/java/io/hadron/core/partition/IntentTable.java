@@ -3,6 +3,7 @@ package io.hadron.core.partition;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.PagedBits;
 import io.hadron.core.machine.StateTable;
+import io.hadron.core.model.KafkaMarker;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +54,12 @@ public final class IntentTable {
         if (key == FLOOR) {
             floor = bytes.getLong();
         } else {
-            appended(new Intent(bytes.getLong(), key, bytes.getLong()));
+            appended(
+                    new Intent(
+                            bytes.getLong(),
+                            key,
+                            bytes.getLong(),
+                            bytes.hasRemaining() ? bytes.getShort() : 0));
         }
     }
 
@@ -80,6 +86,20 @@ public final class IntentTable {
         List<Intent> decided = new ArrayList<>();
         marker.kept().forEach(from -> end(from, false, decided));
         marker.dropped().forEach(from -> end(from, true, decided));
+        return decided;
+    }
+
+    /** Applies a committed marker of Kafka's transactions. Returns the intents that it ends. */
+    public List<Intent> marked(long offset, KafkaMarker marker) {
+        markers.add(offset, offset + 1);
+        List<Intent> decided = new ArrayList<>();
+        for (Intent intent : openOf(marker.producer().id())) {
+            // A follower may have batches of the next transaction already.
+            if (intent.from() < offset) {
+                boolean kept = marker.commit() && intent.epoch() == marker.producer().epoch();
+                end(intent.from(), !kept, decided);
+            }
+        }
         return decided;
     }
 
@@ -120,12 +140,7 @@ public final class IntentTable {
     /** Writes the changes up to the end of the committed log. */
     public void store(long committedEnd) {
         for (Intent intent : open.subMap(storedEnd, committedEnd).values()) {
-            stored.put(
-                    intent.from(),
-                    ByteBuffer.allocate(2 * Long.BYTES)
-                            .putLong(intent.transaction())
-                            .putLong(intent.to())
-                            .array());
+            stored.put(intent.from(), encode(intent));
         }
         storedEnd = committedEnd;
         ended.forEach(stored::delete);
@@ -136,6 +151,14 @@ public final class IntentTable {
         }
         dropped.store();
         markers.store();
+    }
+
+    private static byte[] encode(Intent intent) {
+        ByteBuffer row =
+                ByteBuffer.allocate(2 * Long.BYTES + (intent.epoch() == 0 ? 0 : Short.BYTES))
+                        .putLong(intent.transaction())
+                        .putLong(intent.to());
+        return (row.hasRemaining() ? row.putShort((short) intent.epoch()) : row).array();
     }
 
     /** Frees unused pages; see {@link PagedBits#evict}. */
@@ -203,6 +226,12 @@ public final class IntentTable {
 
     public List<Intent> openOf(long transaction) {
         return List.copyOf(byTransaction.getOrDefault(transaction, Collections.emptySet()));
+    }
+
+    /** Returns the oldest open intent of a transaction, or null. */
+    public @Nullable Intent firstOf(long transaction) {
+        Set<Intent> intents = byTransaction.get(transaction);
+        return intents == null ? null : intents.iterator().next();
     }
 
     /** The transactions that have open intents. */

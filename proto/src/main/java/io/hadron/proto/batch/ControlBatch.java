@@ -25,6 +25,12 @@ public final class ControlBatch {
     /** The type of a {@link GapBatch}. A reader also gets a gap in place of a hidden batch. */
     public static final short GAP = 103;
 
+    /** The type of the marker that ends the open batches of one of Kafka's producers. */
+    public static final short KAFKA_MARKER = 104;
+
+    /** The type of a transaction controller's rows for Kafka's transactional ids. */
+    public static final short KAFKA_ROWS = 105;
+
     private static final short VERSION = 0;
     private static final int KEY_BYTES = 4;
 
