@@ -68,7 +68,7 @@ final class Handlers {
                         () -> metadata.get().featureLevel());
         this.produce = new ProduceRequests(lookup, checks, traffic);
         this.transact = new TransactionRequests(lookup, checks);
-        this.transactions = new TransactionAnswers(lookup, fresh, commands, watch);
+        this.transactions = new TransactionAnswers(lookup, system);
         this.read = new ReadRequests(lookup);
         this.consume = new ConsumeRequests(lookup, fresh, traffic, virtualThreads);
         this.pipelines = new PipelineRequests(lookup, fresh, checks);

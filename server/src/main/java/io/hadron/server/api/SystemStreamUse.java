@@ -1,5 +1,8 @@
 package io.hadron.server.api;
 
+import java.util.function.Function;
+import io.hadron.core.cluster.planner.KafkaGroupStream;
+import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -20,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** Creates the readable system streams when a client names one, or a writer needs them. Blocks. */
+/** Creates the system streams when a client names one, or a writer needs them. Blocks. */
 public final class SystemStreamUse {
     private static final int ATTEMPTS = 10;
     private static final List<String> NAMES =
@@ -96,27 +99,43 @@ public final class SystemStreamUse {
         }
         // Outside the lock: without a cluster controller all callers fail side by side.
         requireLevel(fresh.fresh(), "the streams events, audit and metrics", FeatureLevel.ACCESS);
-        creating.lockInterruptibly();
+create(SystemStreams.READABLE, SystemStreams::creation);
+}
+
+/** Creates the stream of the transaction controllers, unless it exists. */
+public void createTransactions() throws RequestFailure, InterruptedException {
+requireLevel(fresh.fresh(), "transactions", FeatureLevel.TRANSACTIONS);
+create(List.of(TransactionStream.NAME), TransactionStream::creation);
+}
+
+/** Creates the stream of Kafka's groups, unless it exists. */
+public void createKafkaGroups() throws RequestFailure, InterruptedException {
+requireLevel(fresh.fresh(), "Kafka's groups", FeatureLevel.KAFKA);
+create(List.of(KafkaGroupStream.NAME), KafkaGroupStream::creation);
+}
+
+/** Creates streams in one change, and waits a while for their leaders. */
+private void create(List<QualifiedName> streams, Function<MetadataView, ChangeSet> creation) throws RequestFailure, InterruptedException {
+creating.lockInterruptibly();
         try {
             String problem = "";
             MetadataView view = metadata.get();
             // Another change of the schema may come between the view and the command.
-            for (int attempt = 0; !SystemStreams.exist(view); attempt++) {
+            for (int attempt = 0; view.stream(streams.getFirst()) == null; attempt++) {
                 if (attempt == ATTEMPTS) {
                     throw cannot(problem);
                 }
-                problem = submit(view);
+                problem = submit(view, creation.apply(view));
                 view = fresh.fresh();
             }
         } finally {
             creating.unlock();
         }
-        serving.await(SystemStreams.READABLE.stream().map(ObjectRef::stream).toList(), 0);
+        serving.await(streams.stream().map(ObjectRef::stream).toList(), 0);
     }
 
     /** Returns the problem of the attempt; empty if it had none. */
-    private String submit(MetadataView view) throws RequestFailure, InterruptedException {
-        ChangeSet creation = SystemStreams.creation(view);
+    private String submit(MetadataView view, ChangeSet creation) throws RequestFailure, InterruptedException {
         // Writers repeat the attempt, and a refused command would fill the controller's log.
         var problems = Planner.plan(view, creation).problems();
         if (!problems.isEmpty()) {

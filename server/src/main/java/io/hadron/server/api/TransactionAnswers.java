@@ -29,39 +29,11 @@ import java.util.function.BiConsumer;
  * threads.
  */
 record TransactionAnswers(
-        PartitionLookup lookup, FreshMetadata fresh, Commands commands, ServingWatch serving) {
+        PartitionLookup lookup, SystemStreamUse system) {
     /** Creates the system stream unless it exists, and waits a while for its leaders. */
     TxPrepareResponse prepare() throws RequestFailure, InterruptedException {
-        MetadataView view = fresh.fresh();
-        if (view.featureLevel() < FeatureLevel.TRANSACTIONS) {
-            throw new RequestFailure(
-                    Failures.builder(
-                                    ErrorCode.NOT_AVAILABLE_YET,
-                                    "transactions need feature level "
-                                            + FeatureLevel.TRANSACTIONS
-                                            + "; the cluster is at level "
-                                            + view.featureLevel())
-                            .setAdvice("Upgrade all nodes, then run: hadron cluster upgrade")
-                            .build());
-        }
-        if (view.stream(TransactionStream.NAME) == null) {
-            MetadataOutcome outcome =
-                    commands.send(
-                            MetadataCommand.ApplyChangeSet.of(
-                                    TransactionStream.creation(view), System.currentTimeMillis()));
-            view = fresh.fresh();
-            if (outcome instanceof MetadataOutcome.Rejected rejected
-                    && view.stream(TransactionStream.NAME) == null) {
-                throw new RequestFailure(
-                        ErrorCode.UNAVAILABLE,
-                        "the transaction controllers cannot be created: "
-                                + rejected.problems().getFirst().message());
-            }
-        }
-        serving.await(
-                List.of(io.hadron.core.model.ObjectRef.stream(TransactionStream.NAME)),
-                view.version());
-        return TxPrepareResponse.getDefaultInstance();
+        system.createTransactions();
+return TxPrepareResponse.getDefaultInstance();
     }
 
     TxListResponse list(TxListRequest request) throws RequestFailure, InterruptedException {

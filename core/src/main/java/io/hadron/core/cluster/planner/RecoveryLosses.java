@@ -24,7 +24,9 @@ public final class RecoveryLosses {
                     "commits that node "
                             + leader
                             + " does not hold count as rolled back, and a part of such a transaction may remain");
-        } else {
+        } else if (stream.name().equals(KafkaGroupStream.NAME)) {
+losses.add("Kafka's groups go back to the offsets that node " + leader + " holds; a consumer without an offset follows its auto.offset.reset");
+} else {
             losses.add(
                     "records that node "
                             + leader

@@ -36,6 +36,7 @@ public final class SystemStreams {
     public static final QualifiedName AUDIT = name("audit");
     public static final QualifiedName METRICS = name("metrics");
     static final QualifiedName TRANSACTIONS = name("transactions");
+ static final QualifiedName KAFKA_GROUPS = name("kafka-groups");
 
     /** The streams with records for clients. They are created together. */
     public static final List<QualifiedName> READABLE = List.of(EVENTS, AUDIT, METRICS);
@@ -121,7 +122,7 @@ public final class SystemStreams {
 
     private static List<StreamInfo> all(MetadataView view) {
         List<StreamInfo> found = new ArrayList<>();
-        for (QualifiedName name : List.of(TRANSACTIONS, EVENTS, AUDIT, METRICS)) {
+        for (QualifiedName name : List.of(TRANSACTIONS, KAFKA_GROUPS, EVENTS, AUDIT, METRICS)) {
             StreamInfo stream = view.stream(name);
             if (stream != null) {
                 found.add(stream);
