@@ -18,7 +18,7 @@ public final class KafkaGroupStream {
     public static final int PARTITIONS = 12;
 
     /** A new coordinator reads the whole partition, so replaced records must go soon. */
-    private static final Retention RETENTION = Retention.COMPACTED.compacted(Duration.ofSeconds(10), Duration.ofHours(1));
+    private static final Retention RETENTION = new Retention(null, null);
 
     private KafkaGroupStream() {}
 
