@@ -1,6 +1,6 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.client.admin.ChangeSet;
+import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import java.time.Duration;
