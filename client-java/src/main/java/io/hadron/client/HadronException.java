@@ -71,6 +71,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     INVALID_BATCH,
                     INVALID_TIMESTAMP,
                     INVALID_ID,
+                    KEY_REQUIRED,
                     ID_TOO_OLD,
                     UNSUPPORTED_CODEC,
                     DECOMPRESSION_LIMIT,

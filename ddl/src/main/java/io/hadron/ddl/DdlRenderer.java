@@ -142,6 +142,11 @@ public final class DdlRenderer {
         Map<String, Object> retention = new LinkedHashMap<>();
         putIfSet(retention, "time", text(spec.retention().time()));
         putIfSet(retention, "size", spec.retention().size());
+        if (spec.retention().compact()) {
+            retention.put("compact", true);
+            retention.put("compactAfter", DurationText.format(spec.retention().compactAfter()));
+            retention.put("tombstoneTime", DurationText.format(spec.retention().tombstoneTime()));
+        }
         if (!retention.isEmpty()) {
             fields.put("retention", retention);
         }

@@ -135,6 +135,18 @@ public final class FieldReader {
         return parsed(name, DurationText::parse);
     }
 
+    Optional<Boolean> flag(String name) {
+        return parsed(
+                name,
+                text -> {
+                    if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+                        throw new IllegalArgumentException(
+                                "must be true or false, found " + Names.quoted(text));
+                    }
+                    return Boolean.parseBoolean(text);
+                });
+    }
+
     Optional<DataSize> size(String name) {
         return parsed(name, DataSize::parse);
     }

@@ -2,7 +2,6 @@ package io.hadron.ddl;
 
 import io.hadron.core.model.AccessText;
 import io.hadron.core.model.IssuerSpec;
-import io.hadron.core.model.Names;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -27,7 +26,7 @@ final class IssuerFields {
         List<IssuerSpec.RoleMapping> roles = spec.mappings("roles", IssuerFields::mapping);
         String keys = spec.parsed("keys", IssuerSpec::checkAddress).orElse("");
         String authorities = spec.parsed("authorities", IssuerFields::certificates).orElse("");
-        boolean login = spec.parsed("login", IssuerFields::flag).orElse(false);
+        boolean login = spec.flag("login").orElse(false);
         return issuer.flatMap(url ->
                 audience.map(name -> new IssuerSpec(url, name, roles, keys, authorities, login)));
     }
@@ -44,14 +43,6 @@ final class IssuerFields {
         return fields.parsed("role", AccessText::name)
                 .filter(_ -> !fields.isWrong("claim") && !fields.isWrong("value"))
                 .map(role -> new IssuerSpec.RoleMapping(claim, value, role));
-    }
-
-    private static boolean flag(String text) {
-        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException(
-                    "must be true or false, found " + Names.quoted(text));
-        }
-        return Boolean.parseBoolean(text);
     }
 
     /**

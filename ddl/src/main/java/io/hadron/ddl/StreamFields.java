@@ -77,8 +77,32 @@ final class StreamFields {
                         .flatMap(s -> fields.valid("size", () -> new Retention(null, s)))
                         .map(Retention::size)
                         .orElse(null);
+        boolean compact = fields.flag("compact").orElse(false);
+        Duration after =
+                compactionTime(fields, "compactAfter", compact)
+                        .orElse(Retention.DEFAULT_COMPACT_AFTER);
+        Duration tombstones =
+                compactionTime(fields, "tombstoneTime", compact)
+                        .orElse(Retention.DEFAULT_TOMBSTONE_TIME);
         fields.finish();
-        return new Retention(time, size);
+        return new Retention(time, size, compact, after, tombstones);
+    }
+
+    private static Optional<Duration> compactionTime(
+            FieldReader fields, String name, boolean compact) {
+        Optional<Duration> time = fields.duration(name);
+        if (time.isEmpty()) {
+            return time;
+        }
+        if (time.get().compareTo(Retention.MIN_TIME) < 0
+                || time.get().compareTo(Retention.MAX_TIME) > 0) {
+            fields.problem(name, "must be 1s to 100 years");
+            return Optional.empty();
+        }
+        if (!compact && !fields.isWrong("compact")) {
+            fields.problem(name, "needs compact: true");
+        }
+        return time;
     }
 
     private static DataSize recordSize(String text) {

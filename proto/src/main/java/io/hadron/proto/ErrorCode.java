@@ -293,6 +293,11 @@ public enum ErrorCode {
             Kind.FINAL,
             "The record lacks an id of the kind that the OutTable stream needs.",
             "Set it with Event.id, pub --id or --id-field, or the field id of a line of JSON."),
+    KEY_REQUIRED(
+            319,
+            Kind.FINAL,
+            "The stream is compacted, and a record has no key.",
+            "Give every record a key."),
 
     // 400-499: consumer groups
     STALE_DELIVERY(

@@ -10,14 +10,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time records older than this may be dropped; at least one second
  * @param size bytes kept <em>per partition</em>; at least 1 MiB
+ * @param compact whether key compaction removes the records that a newer one of their key replaces
+ * @param compactAfter how long a record stays after its arrival, even if it is replaced. Documents
+ *     need {@link #MIN_TIME} for this time and the next; only the simulation goes below
+ * @param tombstoneTime how long a tombstone stays after all replicas have applied it
  */
-public record Retention(@Nullable Duration time, @Nullable DataSize size) {
+public record Retention(
+        @Nullable Duration time,
+        @Nullable DataSize size,
+        boolean compact,
+        Duration compactAfter,
+        Duration tombstoneTime) {
+    public static final Duration DEFAULT_COMPACT_AFTER = Duration.ofMinutes(10);
+    public static final Duration DEFAULT_TOMBSTONE_TIME = Duration.ofDays(1);
+
     /** Keeps all records. */
     public static final Retention UNLIMITED = new Retention(null, null);
 
     public static final Duration MIN_TIME = Duration.ofSeconds(1);
     public static final Duration MAX_TIME = Duration.ofDays(36_525);
     public static final DataSize MIN_SIZE = DataSize.ofMib(1);
+
+    /** Keeps the newest record of each key, with the default times. */
+    public static final Retention COMPACTED =
+            UNLIMITED.compacted(DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME);
 
     public Retention {
         if (time != null) {
@@ -29,14 +45,33 @@ public record Retention(@Nullable Duration time, @Nullable DataSize size) {
         if (size != null && size.compareTo(MIN_SIZE) < 0) {
             throw new IllegalArgumentException("retention size must be at least " + MIN_SIZE);
         }
+        compactAfter = compact ? checked("compactAfter", compactAfter) : DEFAULT_COMPACT_AFTER;
+        tombstoneTime = compact ? checked("tombstoneTime", tombstoneTime) : DEFAULT_TOMBSTONE_TIME;
     }
 
-    /** Whether a change to {@code next} may delete records that are kept now. */
+    /** Limits without key compaction. */
+    public Retention(@Nullable Duration time, @Nullable DataSize size) {
+        this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME);
+    }
+
+    /** Returns these limits with key compaction. */
+    public Retention compacted(Duration after, Duration tombstones) {
+        return new Retention(time, size, true, after, tombstones);
+    }
+
+    /** Whether the time or size of {@code next} may delete records that are kept now. */
     public boolean losesDataWhenChangedTo(Retention next) {
         return isShorter(time, next.time) || isShorter(size, next.size);
     }
 
     private static <T extends Comparable<T>> boolean isShorter(@Nullable T now, @Nullable T next) {
         return next != null && (now == null || next.compareTo(now) < 0);
+    }
+
+    private static Duration checked(String name, Duration value) {
+        if (value.isNegative() || value.compareTo(MAX_TIME) > 0) {
+            throw new IllegalArgumentException(name + " must be 0 to 100 years");
+        }
+        return value.truncatedTo(ChronoUnit.MILLIS);
     }
 }

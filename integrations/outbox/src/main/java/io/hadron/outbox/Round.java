@@ -27,6 +27,7 @@ final class Round {
                     ErrorCode.BATCH_TOO_LARGE,
                     ErrorCode.INVALID_BATCH,
                     ErrorCode.INVALID_ID,
+                    ErrorCode.KEY_REQUIRED,
                     ErrorCode.ID_TOO_OLD);
 
     private final Targets targets;

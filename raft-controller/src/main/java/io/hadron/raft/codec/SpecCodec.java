@@ -17,6 +17,7 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.pipeline.PipelineSpecCodec;
+import io.hadron.proto.wire.CrcCompaction;
 import io.hadron.proto.wire.CrcDedupe;
 import io.hadron.proto.wire.CrcGroupSpec;
 import io.hadron.proto.wire.CrcOnFailure;
@@ -54,6 +55,12 @@ final class SpecCodec {
         if (size != null) {
             out.setRetentionBytes(size.bytes());
         }
+        if (wish.retention().compact()) {
+            out.setCompaction(
+                    CrcCompaction.newBuilder()
+                            .setAfterMs(wish.retention().compactAfter().toMillis())
+                            .setTombstoneMs(wish.retention().tombstoneTime().toMillis()));
+        }
         Dedupe dedupe = wish.dedupe();
         if (dedupe != null) {
             out.setDedupe(
@@ -77,6 +84,12 @@ final class SpecCodec {
                 new Retention(
                         spec.hasRetentionMs() ? Duration.ofMillis(spec.getRetentionMs()) : null,
                         spec.hasRetentionBytes() ? new DataSize(spec.getRetentionBytes()) : null);
+        if (spec.hasCompaction()) {
+            retention =
+                    retention.compacted(
+                            Duration.ofMillis(spec.getCompaction().getAfterMs()),
+                            Duration.ofMillis(spec.getCompaction().getTombstoneMs()));
+        }
         return new StreamWish(
                 type,
                 spec.hasPartitions() ? spec.getPartitions() : null,

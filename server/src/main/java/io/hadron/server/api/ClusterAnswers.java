@@ -102,6 +102,7 @@ final class ClusterAnswers {
                                                 stream.spec().maxRecordSize().bytes()));
         Duration kept = stream.spec().retention().time();
         info.setRetentionMs(kept == null ? 0 : kept.toMillis());
+        info.setCompacted(stream.spec().retention().compact());
         Dedupe dedupe = stream.spec().dedupe();
         info.setOutTable(dedupe != null)
                 .setIntegerIds(dedupe != null && dedupe.ids() == Dedupe.IdKind.INTEGER);

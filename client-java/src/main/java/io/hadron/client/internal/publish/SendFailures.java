@@ -37,6 +37,7 @@ final class SendFailures {
             case RECORD_TOO_LARGE,
                     BATCH_TOO_LARGE,
                     INVALID_BATCH,
+                    KEY_REQUIRED,
                     INVALID_TIMESTAMP,
                     DECOMPRESSION_LIMIT ->
                     true;

@@ -210,6 +210,10 @@ final class ObjectPlanner {
         if (spec.type() == StreamType.OUT_TABLE) {
             requireLevel(wish, "spec.type", "type: OutTable", FeatureLevel.IDS_KEYS_DELAYS);
         }
+        if (spec.retention().compact()) {
+            requireLevel(wish, "spec.retention.compact", "key compaction", FeatureLevel.COMPACTION);
+        }
+        problems.addAll(CompactionRules.problems(wish, now == null ? null : now.spec(), spec));
         checkNodes(wish, now == null ? null : now.spec(), spec, nodes);
         if (now != null) {
             checkStreamChange(wish, now.spec(), spec);
@@ -319,6 +323,8 @@ final class ObjectPlanner {
             if (stream.spec().retention().losesDataWhenChangedTo(next.spec().retention())) {
                 losses.add("records beyond the shorter retention are lost");
             }
+            losses.addAll(
+                    CompactionRules.losses(stream.spec().retention(), next.spec().retention()));
             Dedupe before = stream.spec().dedupe();
             Dedupe after = next.spec().dedupe();
             if (before != null

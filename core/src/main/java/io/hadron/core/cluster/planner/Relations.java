@@ -62,6 +62,7 @@ final class Relations {
         new PipelineRelations(state, planned, this::exists, problems).check();
         new AccessRelations(state, planned, this::exists, problems).check();
         new WorkRelations(state, planned, this::exists, problems).check();
+        new CompactedLetters(state, planned, problems).check();
         new WorkLimits(state, problems).check(planned.values());
         problems.addAll(new PartitionQuotas(state, planned.values()).problems());
         checkTotals();

@@ -100,6 +100,13 @@ final class SpecFields {
         Retention retention = spec.retention();
         putIfSet(fields, "spec.retention.time", text(retention.time()));
         putIfSet(fields, "spec.retention.size", retention.size());
+        if (retention.compact()) {
+            fields.put("spec.retention.compact", "true");
+            fields.put(
+                    "spec.retention.compactAfter", DurationText.format(retention.compactAfter()));
+            fields.put(
+                    "spec.retention.tombstoneTime", DurationText.format(retention.tombstoneTime()));
+        }
         fields.put("spec.maxRecordSize", spec.maxRecordSize().toString());
         Dedupe dedupe = spec.dedupe();
         if (dedupe != null) {
