@@ -2,6 +2,7 @@ package io.hadron.control.pipeline;
 
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
+import io.hadron.control.stream.CompactedWrites;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
@@ -251,19 +252,14 @@ final class TaskReports {
             ReportedOutput output)
             throws Refused {
         String what = "the output " + declared.name();
-        Failure flaw = output.flaw();
-        if (flaw != null) {
-            throw new Refused(
-                    Objects.requireNonNullElse(
-                            ErrorCode.of(flaw.getCode()), ErrorCode.INVALID_BATCH),
-                    what + ": " + flaw.getMessage());
-        }
+        refuse(what, output.flaw());
         SchemaObject.StreamInfo stream = writer.metadata().stream(declared.stream());
         if (stream == null || stream.spec().dedupe() != null) {
             throw new Refused(
                     ErrorCode.UNKNOWN_STREAM,
                     what + " goes to " + declared.stream() + ", which was deleted");
         }
+        refuse(what, CompactedWrites.refusal(output.bytes(), stream.name(), stream.spec()));
         long limit = Math.min(PipelineLimits.RECORD_BYTES, stream.spec().maxRecordSize().bytes());
         if (output.bytes().remaining() > limit / MOST_COUNTED
                 && Events.size(output.bytes()) > limit) {
@@ -301,6 +297,15 @@ final class TaskReports {
                 head.hasPartition()
                         ? head.getPartition()
                         : partition(held, output.bytes(), partitions));
+    }
+
+    private static void refuse(String what, @Nullable Failure flaw) throws Refused {
+        if (flaw != null) {
+            throw new Refused(
+                    Objects.requireNonNullElse(
+                            ErrorCode.of(flaw.getCode()), ErrorCode.INVALID_BATCH),
+                    what + ": " + flaw.getMessage());
+        }
     }
 
     private int partition(PipelinesView.Held held, ByteBuffer output, int partitions) {

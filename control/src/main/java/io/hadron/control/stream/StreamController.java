@@ -347,7 +347,7 @@ public final class StreamController implements LogListener {
         return tables;
     }
 
-    StreamSpec spec() {
+    public StreamSpec spec() {
         return spec;
     }
 

@@ -1,7 +1,10 @@
 package io.hadron.server.api;
 
 import io.hadron.control.session.Failures;
+import io.hadron.control.stream.CompactedWrites;
+import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchCodec;
@@ -100,6 +103,15 @@ final class BatchChecks {
                     throw new RequestFailure(
                             codeOf(invalid.problem()), message(invalid, streamRecordBytes));
         };
+    }
+
+    /** Refuses a valid batch with a delay or without a key, if the stream is compacted. */
+    static void checkKeys(ByteBuffer bytes, PartitionPlace place, StreamSpec spec)
+            throws RequestFailure {
+        Failure refusal = CompactedWrites.refusal(bytes, place.name(), spec);
+        if (refusal != null) {
+            throw new RequestFailure(refusal);
+        }
     }
 
     /** Returns why the bytes are not a valid batch of one uncompressed record, or null. */

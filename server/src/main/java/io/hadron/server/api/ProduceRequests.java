@@ -53,6 +53,7 @@ final class ProduceRequests {
         Payload payload = call.input().payload();
         BatchInfo batch = checks.check(payload.bytes(), partition.maxRecordBytes());
         PartitionLookup.requireWritable(partition.place());
+        BatchChecks.checkKeys(payload.bytes(), partition.place(), partition.spec());
         if (batch.isIntent()) {
             throw new RequestFailure(
                     ErrorCode.INVALID_BATCH,

@@ -189,6 +189,7 @@ final class TransactionRequests {
                     ErrorCode.INVALID_BATCH,
                     "a batch must be transactional, with its transaction as the producer id");
         }
+        BatchChecks.checkKeys(bytes.bytes(), target.place(), target.spec());
         oldRecords.check(target.place(), info.maxTimestampMs(), true);
         return info;
     }

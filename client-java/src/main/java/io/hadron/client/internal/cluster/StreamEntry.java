@@ -153,7 +153,8 @@ final class StreamEntry {
         StreamInfo.Builder merged =
                 before.toBuilder()
                         .setMaxRecordBytes(news.getMaxRecordBytes())
-                        .setRetentionMs(news.getRetentionMs());
+                        .setRetentionMs(news.getRetentionMs())
+                        .setCompacted(news.getCompacted());
         BitSet changed = new BitSet();
         for (PartitionInfo partition : news.getPartitionsList()) {
             int index = partition.getIndex();
@@ -175,7 +176,8 @@ final class StreamEntry {
 
     private static boolean sameSettings(StreamInfo one, StreamInfo other) {
         return one.getMaxRecordBytes() == other.getMaxRecordBytes()
-                && one.getRetentionMs() == other.getRetentionMs();
+                && one.getRetentionMs() == other.getRetentionMs()
+                && one.getCompacted() == other.getCompacted();
     }
 
     private static boolean isNews(PartitionInfo before, PartitionInfo now) {

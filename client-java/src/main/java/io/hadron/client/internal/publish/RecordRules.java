@@ -78,6 +78,7 @@ public final class RecordRules {
         byte[] value = event.value();
         checkedSize(
                 limits, key == null ? 0 : key.length, value == null ? 0 : value.length, headers);
+        checkKey(event, limits);
         long timestamp = timeOf(event, limits);
         if (headers.size() > BatchLimits.MOST_HEADERS) {
             throw refused(
@@ -96,6 +97,26 @@ public final class RecordRules {
         return retention > 0 && clock.millis() - timestamp > retention
                 ? tooOld(timestamp, retention)
                 : null;
+    }
+
+    /** Refuses an event without a key or with a delay, if the stream is compacted. */
+    public void checkKey(Event event, StreamLimits limits) {
+        if (!limits.compacted()) {
+            return;
+        }
+        if (event.key() == null) {
+            throw refused(ErrorCode.KEY_REQUIRED, "it is compacted, so each record needs a key");
+        }
+        for (RecordHeader header : event.headers()) {
+            if (header.key().equals(ReservedHeaders.DELIVER_AT)) {
+                throw HadronException.of(
+                        refused(
+                                        ErrorCode.INVALID_BATCH,
+                                        "it is compacted, so its records cannot be delayed")
+                                .fault()
+                                .withAdvice("Publish without a delay."));
+            }
+        }
     }
 
     private static boolean isId(RecordHeader header, StreamInfo stream) {

@@ -10,9 +10,14 @@ import io.hadron.proto.wire.StreamInfo;
  * @param plainBytes largest key and value, together, of a record without headers that needs no
  *     further checks
  * @param retentionMs age at which records are deleted; 0 = records are not deleted by age
+ * @param compacted whether records need a key, and cannot be delayed
  */
 public record StreamLimits(
-        int maxRecordBytes, int maxBatchBytes, int plainBytes, long retentionMs) {
+        int maxRecordBytes,
+        int maxBatchBytes,
+        int plainBytes,
+        long retentionMs,
+        boolean compacted) {
     private static final int OVERHEAD = 128;
 
     /**
@@ -25,6 +30,7 @@ public record StreamLimits(
         int batch = Math.max(maxBatchBytes, maxRecordBytes + OVERHEAD);
         batch = maxBatchBytes == 0 ? Integer.MAX_VALUE : batch;
         int plain = Math.min(Math.min(record, batch), usualBatchBytes) - OVERHEAD;
-        return new StreamLimits(record, batch, Math.max(0, plain), stream.getRetentionMs());
+        return new StreamLimits(
+                record, batch, Math.max(0, plain), stream.getRetentionMs(), stream.getCompacted());
     }
 }

@@ -131,6 +131,7 @@ public final class StreamPublisher implements Publisher {
         if (keyBytes + (long) valueBytes > layout.limits().plainBytes() || !headers.isEmpty()) {
             bytes = rules.checkedSize(layout.limits(), keyBytes, valueBytes, headers);
         }
+        rules.checkKey(event, layout.limits());
         long timestamp = rules.timeOf(event, layout.limits());
         while (!offer(event, timestamp, headers, bytes, callback)) {
             // Retry: the number of partitions has changed, or there is room again.

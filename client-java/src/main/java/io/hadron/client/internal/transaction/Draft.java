@@ -64,6 +64,7 @@ final class Draft {
         int bound =
                 rules.checkedSize(
                         target.limits(), sizeOf(event.key()), sizeOf(event.value()), headers);
+        rules.checkKey(event, target.limits());
         long timestamp = rules.timeOf(event, target.limits());
         int partitions = target.info().getPartitionsCount();
         int chosen = rules.partition(Partitioner.KEY_HASH, event, partitions);

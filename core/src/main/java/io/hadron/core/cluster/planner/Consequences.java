@@ -180,6 +180,12 @@ public final class Consequences {
         boolean grows = next.partitions() > stream.spec().partitions();
         boolean shorter = stream.spec().retention().losesDataWhenChangedTo(next.retention());
         boolean smaller = next.maxRecordSize().compareTo(stream.spec().maxRecordSize()) < 0;
+        boolean compacts = next.retention().compact() && !stream.spec().retention().compact();
+        if (compacts) {
+            warn(
+                    stream,
+                    "records with a delay or without a key are refused, and key compaction cannot be turned off again");
+        }
         for (GroupInfo group : state.groupsOf(stream.id())) {
             if (grows) {
                 growth(
@@ -189,6 +195,9 @@ public final class Consequences {
                                 || group.spec().delivery().maxInFlight() == 1);
             }
             ObjectRef reader = Owned.ownerOrSelf(group.ref());
+            if (compacts && !removed.contains(reader)) {
+                warn(stream, reader + " skips replaced messages, also unfinished and delayed ones");
+            }
             if (shorter && !removed.contains(reader)) {
                 warn(
                         stream,
@@ -209,6 +218,14 @@ public final class Consequences {
                 continue;
             }
             boolean reads = pipeline.streamId().equals(stream.id());
+            if (compacts && reads) {
+                warn(stream, pipeline.ref() + " starts no instance for a replaced event");
+            }
+            if (compacts && writes(pipeline, stream)) {
+                warn(
+                        stream,
+                        "stages of " + pipeline.ref() + " fail if an output has a delay or no key");
+            }
             if (reads && grows) {
                 growth(stream, pipeline, pipeline.spec().ordering() == Ordering.KEY);
             }
