@@ -5,6 +5,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
 import io.hadron.core.consumer.AttemptRange;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
@@ -274,7 +275,7 @@ public final class ChannelTable {
 
     void learnRecordSize(List<StoredBatch> batches) {
         StoredBatch batch = batches.getFirst();
-        long records = batch.lastOffset() - batch.baseOffset() + 1;
+        long records = Math.max(1, BatchRecords.count(batch));
         recordBytes = (int) Math.max(1, batch.payload().size() / records);
     }
 
@@ -309,7 +310,7 @@ public final class ChannelTable {
         long records = 0;
         for (StoredBatch batch : batches) {
             bytes += batch.payload().size();
-            records += batch.lastOffset() - batch.baseOffset() + 1;
+            records += BatchRecords.count(batch);
         }
         // Many deliveries may share a batch, so each counts only the share of its messages.
         traffic.delivered(

@@ -3,11 +3,11 @@ package io.hadron.control.consumer;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.consumer.DeadLetterOrigin;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
-import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
@@ -39,9 +39,6 @@ record DeadLetterCopy(
     static final String TIMESTAMP = "hadron-dl-timestamp";
     static final String LOST = "hadron-dl-lost";
     static final String TRUNCATED = "hadron-dl-truncated";
-
-    /** No limit: the batch was within the node's limits when it was accepted. */
-    private static final int MAX_UNCOMPRESSED = Integer.MAX_VALUE;
 
     /**
      * The parts of a message that are left out because the copy would be too large for the target.
@@ -77,14 +74,21 @@ record DeadLetterCopy(
     /**
      * The copy as a batch of one record.
      *
-     * @param source the batch that holds the original. Null if retention has removed it: the copy
-     *     then has neither key nor value
+     * @param source the batch at the original's offset; null if retention has removed it. Without
+     *     the original, the copy has neither key nor value
      */
     Payload make(
             ProducerStamp producer, @Nullable StoredBatch source, BufferPool buffers, long nowMs) {
         try (BatchCodec codec = new BatchCodec()) {
-            RecordView original = source == null ? null : find(source, origin.offset(), codec);
+            RecordView original = source == null ? null : BatchRecords.at(source, origin.offset());
             List<RecordHeader> headers = headers(original);
+            if (original == null) {
+                headers.add(
+                        text(
+                                LOST,
+                                (source == null ? "retention" : "key compaction")
+                                        + " removed the record before it was copied"));
+            }
             ByteBuffer key =
                     original == null || cut.compareTo(Cut.ALL) >= 0 ? null : original.key();
             ByteBuffer value =
@@ -132,16 +136,6 @@ record DeadLetterCopy(
         return used.writable() ? used : Compression.LZ4;
     }
 
-    private static RecordView find(StoredBatch source, long offset, BatchCodec codec) {
-        BatchReader reader = new BatchReader(codec, MAX_UNCOMPRESSED);
-        reader.open(BatchView.of(source.payload().bytes(), 0), offset, offset + 1);
-        if (!reader.next()) {
-            throw new IllegalStateException(
-                    "offset " + offset + " is not in the batch that should hold it");
-        }
-        return reader.record();
-    }
-
     private List<RecordHeader> headers(@Nullable RecordView original) {
         List<RecordHeader> headers = new ArrayList<>();
         if (original != null && cut == Cut.NOTHING) {
@@ -161,9 +155,7 @@ record DeadLetterCopy(
         if (original != null && (restamped || hasTimestamp(headers))) {
             headers.add(text(TIMESTAMP, Long.toString(original.timestamp())));
         }
-        if (original == null) {
-            headers.add(text(LOST, "retention removed the record before it was copied"));
-        }
+
         if (original != null && cut != Cut.NOTHING) {
             headers.add(text(TRUNCATED, cut.what() + " left out: the copy would be too large"));
         }

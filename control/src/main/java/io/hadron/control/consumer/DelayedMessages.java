@@ -65,7 +65,7 @@ public record DelayedMessages(ConsumerController controller, ObjectId group) {
         }
         BatchView view = BatchRecords.view(batch);
         long end = batch.lastOffset() + 1;
-        if (view.hasDelays() && isVisible(batch.baseOffset())) {
+        if (view.hasDelays() && BatchRecords.count(batch) > 0 && isVisible(batch.baseOffset())) {
             end = Math.min(end, page.getNext() + PAGE);
             BatchReader records = BatchRecords.open(view, page.getNext(), end);
             while (records.next()) {

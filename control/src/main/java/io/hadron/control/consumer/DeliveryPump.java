@@ -90,8 +90,8 @@ final class DeliveryPump {
             leader.park(plan, undecided.to());
             return;
         }
-        HeldBatches group = held.computeIfAbsent(plan.group(), id -> new HeldBatches(memory));
-        List<StoredBatch> batches = group.from(plan.ranges().first(), plan.ranges().end());
+        HeldBatches group = heldFor(plan);
+        List<StoredBatch> batches = group.from(plan.ranges(), widens(plan));
         if (!batches.isEmpty()) {
             deliver(plan, batches);
             return;
@@ -122,11 +122,8 @@ final class DeliveryPump {
             }
             case ReadResult.Batches found when aside -> deliver(plan, found.batches());
             case ReadResult.Batches found -> {
-                HeldBatches group =
-                        held.computeIfAbsent(plan.group(), id -> new HeldBatches(memory));
-                deliver(
-                        plan,
-                        group.take(found.batches(), plan.ranges().first(), plan.ranges().end()));
+                HeldBatches group = heldFor(plan);
+                deliver(plan, group.take(found.batches(), plan.ranges(), widens(plan)));
             }
             case ReadResult.BelowLowMark below -> {
                 leader.abandon(plan);
@@ -178,7 +175,9 @@ final class DeliveryPump {
                 return;
             }
         }
-        DeliverySelection selection = DeliverySelection.of(plan, batches, partition.intents());
+        DeliverySelection selection =
+                DeliverySelection.of(
+                        plan, batches, partition.intents(), heldFor(plan).kept(), widens(plan));
         if (!leader.deliver(plan, selection)) {
             return;
         }
@@ -186,6 +185,15 @@ final class DeliveryPump {
         if (group != null) {
             group.releaseBelow(selection.readTo());
         }
+    }
+
+    private HeldBatches heldFor(DeliveryPlan plan) {
+        return held.computeIfAbsent(plan.group(), _ -> new HeldBatches(memory));
+    }
+
+    /** A plan is as wide as the credit, and most offsets of a compacted stream may be empty. */
+    private boolean widens(DeliveryPlan plan) {
+        return plan.fresh() && partition.spec().retention().compact();
     }
 
     private void pause() {

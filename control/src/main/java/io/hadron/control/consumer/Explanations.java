@@ -24,6 +24,45 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
     private static final int NAMED_KEYS = 3;
 
     public void explain(long offset, boolean withKey, Reply<ExplainResponse> reply) {
+        if (!controller.partition().spec().retention().compact()) {
+            explainKept(offset, withKey, reply);
+            return;
+        }
+        RecordLookup.find(
+                controller.partition(),
+                offset,
+                found -> {
+                    if (found.absent() && isSkippedWithoutRecord(fateOf(offset))) {
+                        reply.answer(
+                                answer(
+                                        "REMOVED",
+                                        "key compaction has removed it, or it was no record for consumers"));
+                    } else {
+                        explainKept(offset, withKey, reply);
+                    }
+                },
+                _ -> explainKept(offset, withKey, reply));
+    }
+
+    private static boolean isSkippedWithoutRecord(@Nullable OffsetFate fate) {
+        return switch (fate) {
+            case null -> false;
+            case OffsetFate.AheadOfHead _,
+                    OffsetFate.Waiting _,
+                    OffsetFate.BehindKey _,
+                    OffsetFate.Delayed _,
+                    OffsetFate.Finished _ ->
+                    true;
+            case OffsetFate.InFlight _,
+                    OffsetFate.LockedBy _,
+                    OffsetFate.DeadLettering _,
+                    OffsetFate.Undecided _,
+                    OffsetFate.BelowLowMark _ ->
+                    false;
+        };
+    }
+
+    private void explainKept(long offset, boolean withKey, Reply<ExplainResponse> reply) {
         OffsetFate fate = fateOf(offset);
         StreamController partition = controller.partition();
         if (fate == null) {

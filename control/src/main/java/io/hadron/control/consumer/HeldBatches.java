@@ -2,6 +2,8 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
+import io.hadron.core.consumer.OffsetRanges;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +18,7 @@ import java.util.List;
 final class HeldBatches {
     private final ReadMemory memory;
     private final Deque<StoredBatch> batches = new ArrayDeque<>();
+    private final KeptOffsets kept = new KeptOffsets();
 
     HeldBatches(ReadMemory memory) {
         this.memory = memory;
@@ -25,9 +28,9 @@ final class HeldBatches {
      * Replaces the held batches, and returns the result of {@link #from}. Takes over the
      * references.
      */
-    List<StoredBatch> take(List<StoredBatch> read, long offset, long end) {
+    List<StoredBatch> take(List<StoredBatch> read, OffsetRanges plan, boolean widens) {
         clear();
-        List<StoredBatch> wanted = select(read, offset, end);
+        List<StoredBatch> wanted = select(read, plan, widens);
         boolean room = true;
         for (StoredBatch batch : read) {
             room = room && memory.tryTake(batch.payload().size());
@@ -41,11 +44,16 @@ final class HeldBatches {
     }
 
     /**
-     * The batches from the offset up to the end, with a reference each; empty if the offset is not
-     * held.
+     * The batches of a plan, with a reference each; empty if its first offset is not held.
+     *
+     * @param widens see {@link DeliverySelection#of}
      */
-    List<StoredBatch> from(long offset, long end) {
-        return select(batches, offset, end);
+    List<StoredBatch> from(OffsetRanges plan, boolean widens) {
+        return select(batches, plan, widens);
+    }
+
+    KeptOffsets kept() {
+        return kept;
     }
 
     /** Whether batches are held, and all of them lie above this offset. */
@@ -55,16 +63,21 @@ final class HeldBatches {
     }
 
     private static List<StoredBatch> select(
-            Collection<StoredBatch> batches, long offset, long end) {
+            Collection<StoredBatch> batches, OffsetRanges plan, boolean widens) {
         List<StoredBatch> found = new ArrayList<>();
+        long offset = plan.first();
+        long missing = widens ? plan.count() : 0;
         for (StoredBatch batch : batches) {
             boolean wanted =
                     found.isEmpty()
                             ? batch.baseOffset() <= offset && batch.lastOffset() >= offset
-                            : batch.baseOffset() < end;
+                            : batch.baseOffset() < plan.end() || missing > 0;
             if (wanted) {
                 batch.payload().retain();
                 found.add(batch);
+                // Only decoding would tell how many records of the first batch are left.
+                missing -=
+                        missing > 0 && batch.baseOffset() >= offset ? BatchRecords.count(batch) : 0;
             } else if (!found.isEmpty()) {
                 break;
             }

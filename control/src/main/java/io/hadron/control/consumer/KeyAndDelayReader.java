@@ -41,16 +41,19 @@ final class KeyAndDelayReader {
                 Math.min(
                         batches.getLast().lastOffset() + 1,
                         undecided != null ? undecided.to() : intents.decidedEnd(first));
-        end = Math.min(end, plan.fresh() ? first + MAX_RECORDS : plan.ranges().end());
+        end = plan.fresh() ? end : Math.min(end, plan.ranges().end());
         List<ScreenedRecord> records = new ArrayList<>();
         for (StoredBatch batch : batches) {
-            if (batch.control() || intents.isDropped(batch.baseOffset())) {
+            if (BatchRecords.count(batch) == 0 || intents.isDropped(batch.baseOffset())) {
                 continue;
             }
             BatchView view = BatchRecords.view(batch);
             BatchReader reader = BatchRecords.open(view, first, end);
             while (reader.next()) {
                 RecordView record = reader.record();
+                if (plan.fresh() && records.size() == MAX_RECORDS) {
+                    return new ScreenedBatches(records, record.offset(), undecided != null);
+                }
                 if (plan.fresh() || plan.ranges().contains(record.offset())) {
                     records.add(
                             new ScreenedRecord(

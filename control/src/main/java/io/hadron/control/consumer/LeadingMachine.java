@@ -192,6 +192,7 @@ final class LeadingMachine {
     boolean deliver(DeliveryPlan plan, DeliverySelection selection) {
         ConsumerStep step;
         try {
+            stored.machine().compacted(partition.spec().retention().compact());
             step =
                     stored.machine()
                             .deliver(plan, selection.records(), selection.readTo(), clock.millis());

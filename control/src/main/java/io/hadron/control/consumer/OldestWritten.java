@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.batch.BatchView;
@@ -46,7 +47,7 @@ final class OldestWritten {
         read(group, offset, offset, then);
     }
 
-    /** Skips control batches: they may be far older than the next message. */
+    /** Skips batches without records: they may be far older than the next message. */
     private void read(ObjectId group, long from, long offset, LongConsumer then) {
         partition.read(
                 partition.intents().nextUnhidden(offset),
@@ -58,10 +59,10 @@ final class OldestWritten {
                         return;
                     }
                     StoredBatch first = found.batches().getFirst();
+                    boolean empty = BatchRecords.count(first) == 0;
                     long written = BatchView.of(first.payload().bytes(), 0).baseTimestamp();
                     found.batches().forEach(batch -> batch.payload().release());
-                    if (first.control()
-                            && first.lastOffset() + 1 < partition.log().committedEnd()) {
+                    if (empty && first.lastOffset() + 1 < partition.log().committedEnd()) {
                         read(group, from, first.lastOffset() + 1, then);
                         return;
                     }

@@ -6,8 +6,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.BatchReader;
-import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.Failure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,9 +26,11 @@ final class RecordLookup {
      *
      * @param key for display; empty if there is none, or if the record cannot be read now
      * @param dueMs the end of its delay, or 0
+     * @param absent whether the log has the offset, but no record at it
      */
-    record Found(String key, long dueMs) {
-        static final Found NOTHING = new Found("", 0);
+    record Found(String key, long dueMs, boolean absent) {
+        static final Found NOTHING = new Found("", 0, false);
+        static final Found ABSENT = new Found("", 0, true);
     }
 
     static void find(
@@ -90,13 +91,13 @@ final class RecordLookup {
     }
 
     private static Found found(StoredBatch batch, long offset) {
-        BatchView view = BatchRecords.view(batch);
-        BatchReader reader = BatchRecords.open(view, offset, offset + 1);
-        if (batch.control() || !reader.next()) {
-            return Found.NOTHING;
-        }
-        return new Found(
-                shown(reader.record().key()), KeyAndDelayReader.dueMs(view, reader.record()));
+        RecordView record = BatchRecords.at(batch, offset);
+        return record == null
+                ? Found.ABSENT
+                : new Found(
+                        shown(record.key()),
+                        KeyAndDelayReader.dueMs(BatchRecords.view(batch), record),
+                        false);
     }
 
     /** Returns the start of a key as text, or in hexadecimal if it is not printable. */

@@ -247,7 +247,7 @@ final class StartPump {
         foundBytes = 0;
         for (StoredBatch batch : batches) {
             if (batch.baseOffset() < to
-                    && !batch.control()
+                    && BatchRecords.count(batch) > 0
                     && !partition.intents().isDropped(batch.baseOffset())) {
                 scan(BatchRecords.open(BatchRecords.view(batch), first, to));
             }

@@ -123,7 +123,7 @@ public final class FetchCall implements PartitionReader {
                     .traffic()
                     .delivered(
                             partition.place().stream(),
-                            batches.getLast().lastOffset() + 1 - request.getOffset(),
+                            BatchRecords.countFrom(request.getOffset(), batches),
                             batches.stream().mapToLong(batch -> batch.payload().size()).sum());
         }
         respond(batches.stream().map(StoredBatch::payload).toList());

@@ -227,7 +227,7 @@ public final class ReadChannel implements PartitionReader {
                     .traffic()
                     .delivered(
                             partition.place().stream(),
-                            batches.getLast().lastOffset() + 1 - next,
+                            BatchRecords.countFrom(next, batches),
                             bytes);
         }
         next = batches.getLast().lastOffset() + 1;

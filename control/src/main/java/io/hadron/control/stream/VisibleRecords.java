@@ -42,7 +42,7 @@ public record VisibleRecords(StreamController partition) {
         return leader == null ? 0 : leader.overdue();
     }
 
-    /** Reads up to the next undecided record, and replaces dropped batches by gaps. */
+    /** Reads up to the next undecided record, and replaces dropped and emptied batches by gaps. */
     void read(long from, int maxBytes, Consumer<ReadResult> then) {
         partition.read(
                 from,
@@ -63,7 +63,8 @@ public record VisibleRecords(StreamController partition) {
         }
         List<StoredBatch> shown = new ArrayList<>(found.batches().size());
         for (StoredBatch batch : found.batches()) {
-            if (intents.isDropped(batch.baseOffset())) {
+            if (intents.isDropped(batch.baseOffset())
+                    || (!batch.control() && BatchRecords.count(batch) == 0)) {
                 batch.payload().release();
                 shown.add(gap(batch.lastOffset()));
             } else {

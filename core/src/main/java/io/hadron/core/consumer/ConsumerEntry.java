@@ -155,6 +155,9 @@ public sealed interface ConsumerEntry {
      */
     record OffsetsSkipped(ObjectId group, OffsetRanges ranges) implements ConsumerEntry {}
 
+    /** Key compaction has removed the records of waiting messages. From feature level 10 on. */
+    record OffsetsReplaced(ObjectId group, OffsetRanges ranges) implements ConsumerEntry {}
+
     /** Retention has deleted all records below the low mark. This affects all groups. */
     record OffsetsTrimmed(long lowMark) implements ConsumerEntry {}
 

@@ -157,6 +157,11 @@ public final class ConsumerEntryCodec {
                 out.writeNumber(e.group().value());
                 out.writeNumber(e.offset());
             }
+            case ConsumerEntry.OffsetsReplaced e -> {
+                out.writeByte(22);
+                out.writeNumber(e.group().value());
+                FieldCodec.writeRanges(out, e.ranges());
+            }
             case ConsumerEntry.Unparked e -> {
                 out.writeByte(16);
                 out.writeNumber(e.group().value());
@@ -200,6 +205,8 @@ public final class ConsumerEntryCodec {
             case 19 -> HeldBackCodec.readScreened(in);
             case 20 -> new ConsumerEntry.DelaysEnded(in.readObject(), FieldCodec.readRanges(in));
             case 21 -> new ConsumerEntry.DelayCancelled(in.readObject(), in.readNumber());
+            case 22 ->
+                    new ConsumerEntry.OffsetsReplaced(in.readObject(), FieldCodec.readRanges(in));
             default ->
                     throw new MalformedConsumerDataException(
                             "log entry has the unknown type " + type);

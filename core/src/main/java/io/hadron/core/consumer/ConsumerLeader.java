@@ -116,11 +116,16 @@ final class ConsumerLeader {
     }
 
     ConsumerStep deliver(
-            DeliveryPlan plan, OffsetRanges records, long readTo, boolean countsTakes, long nowMs) {
+            DeliveryPlan plan,
+            OffsetRanges records,
+            long readTo,
+            boolean countsTakes,
+            boolean compacted,
+            long nowMs) {
         Turn turn = new Turn(state, clock.advance(nowMs));
         GroupState group = state.group(plan.group());
         if (close(plan) && group != null) {
-            new HandOut(turn, group, leader(plan.group()), plan, countsTakes)
+            new HandOut(turn, group, leader(plan.group()), plan, countsTakes, compacted)
                     .deliver(records, readTo);
         }
         return turn.done();

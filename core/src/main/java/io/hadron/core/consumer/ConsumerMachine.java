@@ -30,6 +30,7 @@ public final class ConsumerMachine {
     private final ConsumerState state;
     private @Nullable ConsumerLeader leader;
     private boolean countsTakes;
+    private boolean compacted;
     private long entriesSinceSnapshot;
     private long bytesSinceSnapshot;
 
@@ -107,6 +108,14 @@ public final class ConsumerMachine {
         countsTakes = understood;
     }
 
+    /**
+     * Sets whether the stream has key compaction. A first delivery may then reach beyond its plan,
+     * with at most as many records as the plan has offsets.
+     */
+    public void compacted(boolean thinned) {
+        compacted = thinned;
+    }
+
     /** Sets how far the wall clock is ahead of the driver's clock; negative if behind. */
     public void wallAhead(long aheadMs) {
         if (leader != null) {
@@ -150,10 +159,10 @@ public final class ConsumerMachine {
      * @param records the offsets of the records to deliver, all within the plan's ranges and below
      *     {@code readTo}
      * @param readTo the end of the offsets that the driver has read, exclusive; at most the end of
-     *     the plan
+     *     the plan, unless the stream is {@link #compacted}
      */
     public ConsumerStep deliver(DeliveryPlan plan, OffsetRanges records, long readTo, long nowMs) {
-        return leading().deliver(plan, records, readTo, countsTakes, nowMs);
+        return leading().deliver(plan, records, readTo, countsTakes, compacted, nowMs);
     }
 
     /** Cancels a plan, for example after a failed read. Its offsets can be planned again. */

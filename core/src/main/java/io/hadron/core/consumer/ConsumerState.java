@@ -77,6 +77,7 @@ final class ConsumerState {
             case ConsumerEntry.GivenUpMessages e -> require(e.group()).deadLettering(e);
             case ConsumerEntry.DeadLetterFinished e -> require(e.group()).deadLetterFinished(e);
             case ConsumerEntry.OffsetsSkipped e -> require(e.group()).skipped(e.ranges());
+            case ConsumerEntry.OffsetsReplaced e -> require(e.group()).replaced(e.ranges());
             case ConsumerEntry.OffsetsTrimmed e -> trimmed(e);
             case ConsumerEntry.Seeked e -> require(e.group()).seeked(e.epoch(), e.offset());
             case ConsumerEntry.PauseChanged e -> require(e.group()).pauseChanged(e.paused());

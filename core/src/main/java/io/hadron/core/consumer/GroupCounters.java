@@ -11,7 +11,7 @@ package io.hadron.core.consumer;
  * @param timedOut messages taken back because they were not settled in time
  * @param returned messages taken back because their member had left or the controller's term had
  *     ended
- * @param trimmed messages that retention deleted before they were finished
+ * @param trimmed messages that retention or key compaction deleted before they were finished
  * @param noRecord offsets without a record for consumers
  * @param deadLettered messages copied to a dead-letter stream
  * @param deadLetterDropped messages given up without a copy, because the dead-letter stream was

@@ -230,6 +230,14 @@ final class GroupState {
         }
     }
 
+    void replaced(OffsetRanges ranges) {
+        for (int i = 0; i < ranges.size(); i++) {
+            waiting.remove(ranges.from(i), ranges.to(i));
+        }
+        heldBack.leave(ranges);
+        tally.add(Count.TRIMMED, ranges.count());
+    }
+
     /** Returns those of the given offsets that a skip would finish. */
     OffsetRanges skippable(OffsetRanges ranges) {
         OffsetRanges.Builder found = OffsetRanges.builder();

@@ -13,6 +13,7 @@ final class HandOut {
     private final GroupLeader leader;
     private final DeliveryPlan plan;
     private final boolean countsTakes;
+    private final boolean compacted;
 
     /**
      * @param countsTakes whether a delivery may count as an attempt only when the application takes
@@ -23,7 +24,9 @@ final class HandOut {
             GroupState group,
             GroupLeader leader,
             DeliveryPlan plan,
-            boolean countsTakes) {
+            boolean countsTakes,
+            boolean compacted) {
+        this.compacted = compacted;
         this.turn = turn;
         this.group = group;
         this.leader = leader;
@@ -32,13 +35,19 @@ final class HandOut {
     }
 
     void deliver(OffsetRanges records, long readTo) {
-        OffsetRanges read = plan.ranges().below(readTo);
+        boolean widens = compacted && plan.fresh() && readTo > plan.ranges().end();
+        OffsetRanges read =
+                widens
+                        ? OffsetRanges.of(plan.ranges().first(), readTo)
+                        : plan.ranges().below(readTo);
         Invariant.check(
                 records.minus(read).isEmpty(),
                 "records outside the part of the plan that was read: %s",
                 plan);
         Invariant.check(
-                readTo <= plan.ranges().end(), "read up to %d, beyond the end of the plan", readTo);
+                widens ? records.count() <= plan.ranges().count() : readTo <= plan.ranges().end(),
+                "read up to %d, beyond the end of the plan",
+                readTo);
         if (group.paused() || !leader.has(plan.member()) || read.isEmpty()) {
             return;
         }
@@ -53,6 +62,11 @@ final class HandOut {
         if (group.head() != plan.ranges().first()) {
             return;
         }
+        long gaps = readTo - group.head() - records.count();
+        if (compacted && gaps > 0) {
+            // The next leader expects early pushes only close to the committed head.
+            turn.effect(new ConsumerEffect.Barrier());
+        }
         if (records.isEmpty()) {
             skip(OffsetRanges.of(group.head(), readTo));
             return;
@@ -61,7 +75,6 @@ final class HandOut {
         for (int i = 0; i < records.size(); i++) {
             ranges.add(new AttemptRange(records.from(i), records.to(i), 1));
         }
-        long gaps = readTo - group.head() - records.count();
         if (gaps > 0) {
             turn.effect(new ConsumerEffect.Skipped(group.id(), SkipCause.NO_RECORD, gaps));
         }
@@ -79,7 +92,11 @@ final class HandOut {
             group.waiting().visit(records.from(i), records.to(i), attempts);
         }
         OffsetRanges gone = group.waiting().select(read.minus(records), _ -> true);
-        if (!gone.isEmpty()) {
+        if (!gone.isEmpty() && compacted) {
+            turn.decide(new ConsumerEntry.OffsetsReplaced(group.id(), gone));
+            turn.effect(new ConsumerEffect.Skipped(group.id(), SkipCause.REPLACED, gone.count()));
+            Promotions.announce(turn, group, leader);
+        } else if (!gone.isEmpty()) {
             skip(gone);
         }
         if (!ranges.isEmpty()) {

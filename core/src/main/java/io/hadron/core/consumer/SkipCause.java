@@ -8,7 +8,9 @@ public enum SkipCause {
     /** Retention deleted the records before they were finished. */
     TRIMMED(1),
     /** The offsets have no record for consumers. */
-    NO_RECORD(2);
+    NO_RECORD(2),
+    /** Key compaction removed the records while they waited. */
+    REPLACED(3);
 
     private final int code;
 

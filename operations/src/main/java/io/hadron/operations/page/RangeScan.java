@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RangeScan {
     private static final long STEP_BYTES = 2 << 20;
-    private static final long WIDEST_WINDOW = 1 << 16;
+    private static final long WINDOW_RECORDS = 1 << 16;
+
+    /** Key compaction leaves long runs of offsets without records. */
+    private static final long WIDEST_WINDOW = 1L << 40;
+
     private static final int FIRST_BUFFER_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = 512 << 10;
 
@@ -194,7 +198,9 @@ final class RangeScan {
                 dropped > 0
                         ? window.to() - reached
                         : Math.clamp(
-                                span * STEP_BYTES / (stepBytes + 1),
+                                Math.min(
+                                        span * STEP_BYTES / (stepBytes + 1),
+                                        span * WINDOW_RECORDS / (stepRecords + 1)),
                                 1,
                                 Math.min(WIDEST_WINDOW, 4 * span));
         return true;

@@ -23,17 +23,34 @@ public final class BatchExcerpt {
      * @return null if the batch is compressed, or damaged: a new checksum must not hide the damage
      */
     public static @Nullable ByteBuffer of(BatchView batch, long from, long to) {
-        if (batch.compression() != Compression.NONE
-                || batch.recordCount() != batch.lastOffsetDelta() + 1
-                || !batch.hasValidCrc()) {
+        if (batch.compression() != Compression.NONE || !batch.hasValidCrc()) {
+
             return null;
         }
-        long first = Math.max(from, batch.baseOffset());
-        int count = (int) (Math.min(to, batch.lastOffset() + 1) - first);
+
         RecordInput input = new RecordInput();
         input.open(batch.buffer(), batch.recordsStart(), batch.end());
-        int start = skip(input, first - batch.baseOffset());
-        int bytes = skip(input, count) - start;
+        int start = batch.recordsStart();
+        int end = start;
+        int count = 0;
+        for (int left = batch.recordCount(); left > 0; left--) {
+            int size = input.readVarint();
+            int next = (int) input.position() + size;
+            input.readByte();
+            input.readVarlong();
+            long offset = batch.baseOffset() + input.readVarint();
+            if (offset >= to) {
+                break;
+            }
+            input.skip(next - (int) input.position());
+            end = next;
+            if (offset < from) {
+                start = next;
+            } else {
+                count++;
+            }
+        }
+        int bytes = end - start;
 
         ByteBuffer excerpt =
                 ByteBuffer.allocate(HEADER_SIZE + bytes)
@@ -42,12 +59,5 @@ public final class BatchExcerpt {
                         .putInt(LENGTH, HEADER_SIZE + bytes - LOG_OVERHEAD)
                         .putInt(RECORD_COUNT, count);
         return excerpt.putInt(CRC, Crc.of(excerpt, ATTRIBUTES, excerpt.limit()));
-    }
-
-    private static int skip(RecordInput input, long records) {
-        for (long i = 0; i < records; i++) {
-            input.skip(input.readVarint());
-        }
-        return (int) input.position();
     }
 }
