@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -122,10 +123,7 @@ public final class Event {
         return ofType(type, data);
     }
 
-    /**
-     * Creates a plain record. Streams that keep only the latest record of each key treat a null
-     * value as the deletion of the key.
-     */
+    /** Creates a plain record. With a key and a null value it is a {@link #tombstone(byte[])}. */
     public static Event record(byte @Nullable [] key, byte @Nullable [] value) {
         return new Event(key, value, List.of(), null, Times.UNSET, ANY_PARTITION);
     }
@@ -133,6 +131,16 @@ public final class Event {
     /** Creates a plain record of UTF-8 text. */
     public static Event record(@Nullable String key, @Nullable String value) {
         return record(key == null ? null : utf8(key), value == null ? null : utf8(value));
+    }
+
+    /** Creates a record that deletes its key from a compacted stream. Its value is null. */
+    public static Event tombstone(byte[] key) {
+        return record(Objects.requireNonNull(key, "a tombstone needs a key"), null);
+    }
+
+    /** As {@link #tombstone(byte[])}, for a key of UTF-8 text. */
+    public static Event tombstone(String key) {
+        return record(Objects.requireNonNull(key, "a tombstone needs a key"), null);
     }
 
     /**

@@ -50,6 +50,11 @@ public interface Message {
         return copy(valueBuffer());
     }
 
+    /** Returns whether the record has a key and a null value. An empty value is no tombstone. */
+    default boolean isTombstone() {
+        return valueBuffer() == null && keyBuffer() != null;
+    }
+
     /** Returns the key decoded as UTF-8; null = no key. */
     default @Nullable String keyText() {
         return text(keyBuffer());

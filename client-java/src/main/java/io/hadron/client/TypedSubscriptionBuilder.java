@@ -1,9 +1,12 @@
 package io.hadron.client;
 
+import org.jspecify.annotations.Nullable;
+
 /** Builds a subscription to values of one type. Not thread-safe. */
 public final class TypedSubscriptionBuilder<T> {
     private final SubscriptionBuilder builder;
     private final Codec<T> codec;
+    private @Nullable Handler tombstones;
 
     TypedSubscriptionBuilder(SubscriptionBuilder builder, Codec<T> codec) {
         this.builder = builder;
@@ -58,11 +61,21 @@ public final class TypedSubscriptionBuilder<T> {
         return this;
     }
 
+    /** Sets the handler of tombstones, which have no value to decode. Without it they fail. */
+    public TypedSubscriptionBuilder<T> onTombstone(Handler handler) {
+        tombstones = handler;
+        return this;
+    }
+
     /**
      * As {@link SubscriptionBuilder#handle}. A value that cannot be decoded is reported, and counts
      * as a failed attempt.
      */
     public Subscription handle(TypedHandler<T> handler) {
-        return builder.handle(delivery -> handler.handle(delivery.decode(codec), delivery));
+        Handler deletions = tombstones;
+        return builder.handle(delivery ->
+                deletions != null && delivery.isTombstone()
+                        ? deletions.handle(delivery)
+                        : handler.handle(delivery.decode(codec), delivery));
     }
 }

@@ -92,6 +92,11 @@ final class LineForm {
             description = "With --csv: lines above the header, such as a title.")
     private int skipLines;
 
+    @Option(
+            names = "--delete",
+            description = "Publish a tombstone, which deletes --key from a compacted stream.")
+    private boolean delete;
+
     private @Nullable DateTimeFormatter times;
     private boolean idUsed;
 
@@ -126,6 +131,16 @@ final class LineForm {
         }
     }
 
+    /** Returns whether the only record is a tombstone, and refuses options that give it a value. */
+    boolean deletes(boolean hasValues) {
+        if (delete && (key == null || hasValues || csv || ndjson || readsFields())) {
+            throw OperationFailure.usage(
+                    "--delete needs --key, and takes no value or file",
+                    "for several keys, use --ndjson with lines such as {\"key\":\"a\",\"value\":null}");
+        }
+        return delete;
+    }
+
     boolean setsIds() {
         return id != null || idField != null;
     }
@@ -148,7 +163,7 @@ final class LineForm {
     }
 
     Event event(byte[] line) {
-        Event event = parse(line);
+        Event event = delete ? Event.tombstone(Objects.requireNonNull(key)) : parse(line);
         if (key != null) {
             event = event.key(key);
         }

@@ -104,6 +104,7 @@ public final class PubCommand extends CliCommand {
             throw OperationFailure.usage("--type is empty", "for instance --type order.created");
         }
         form.check(values.size());
+        List<String> given = form.deletes(file != null || !values.isEmpty()) ? List.of("") : values;
         if (form.isCsv() && !values.isEmpty()) {
             throw OperationFailure.usage(
                     "--csv reads a file or standard input",
@@ -120,7 +121,7 @@ public final class PubCommand extends CliCommand {
         }
         List<RecordHeader> all = headers.stream().map(Events::header).toList();
         String name = session.stream(stream);
-        Input input = values.isEmpty() ? Input.open(session, file) : null;
+        Input input = given.isEmpty() ? Input.open(session, file) : null;
         try (input) {
             // A missing node is reported before any input is read.
             HadronClient _ = session.client();
@@ -130,7 +131,7 @@ public final class PubCommand extends CliCommand {
 
             EventSource source =
                     input == null
-                            ? EventSource.of(utf8(values), value -> event(value, all))
+                            ? EventSource.of(utf8(given), value -> event(value, all))
                             : lines(session, name, input, all);
             PubRun run = new PubRun(session, name, quiet, duplicates);
             if (atomic) {

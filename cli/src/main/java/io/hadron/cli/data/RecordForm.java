@@ -58,7 +58,7 @@ public final class RecordForm {
     /** Returns one line for people: position, key and value. */
     private static String line(ObjectNode node) {
         String attempt = node.path("attempt").asInt() > 1 ? " attempt " + node.path("attempt") : "";
-        JsonNode value = node.path("value");
+
         return node.path("stream").asText()
                 + "/"
                 + node.path("partition").asText()
@@ -67,8 +67,15 @@ public final class RecordForm {
                 + attempt
                 + "  "
                 + (node.path("key").isNull() ? "" : node.path("key").asText() + "  ")
-                + (value.isContainerNode() || value.isPojo()
-                        ? Json.compact(value)
-                        : value.asText());
+                + shownValue(node);
+    }
+
+    private static String shownValue(ObjectNode node) {
+        JsonNode shown = node.path("value");
+        // With --json-values, the text null has the field valueText.
+        if (shown.isNull() && !node.has("valueText") && !node.path("key").isNull()) {
+            return "(tombstone)";
+        }
+        return shown.isContainerNode() || shown.isPojo() ? Json.compact(shown) : shown.asText();
     }
 }

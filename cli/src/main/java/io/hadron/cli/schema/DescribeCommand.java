@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "describe", description = "Show an object and its state.")
 public final class DescribeCommand extends CliCommand {
-    private static final Table PARTITIONS =
-            new Table(
+    private static final List<Column> PARTITIONS =
+            List.of(
                     Column.number("PARTITION", "partition"),
                     Column.text("LEADER", "leader"),
                     Column.number("TERM", "term"),
@@ -78,7 +78,7 @@ public final class DescribeCommand extends CliCommand {
         } else if (status.path("partitions").isArray()) {
             List<JsonNode> rows = new ArrayList<>();
             status.path("partitions").forEach(rows::add);
-            out.append(horizon(node)).append('\n').append(PARTITIONS.render(rows));
+            out.append(horizon(node)).append('\n').append(partitions(rows));
         }
         status.path("owned")
                 .forEach(part -> out.append("  owns ").append(part.asText()).append('\n'));
@@ -88,6 +88,15 @@ public final class DescribeCommand extends CliCommand {
             out.append('\n').append(JobText.of((ObjectNode) status));
         }
         return out.toString();
+    }
+
+    private static String partitions(List<JsonNode> rows) {
+        List<Column> columns = new ArrayList<>(PARTITIONS);
+        if (rows.stream().anyMatch(row -> row.has("compactedTo"))) {
+            columns.add(Column.number("COMPACTED TO", "compactedTo"));
+            columns.add(Column.number("TOMBSTONES REMOVED TO", "tombstonesRemovedTo"));
+        }
+        return new Table(columns.toArray(Column[]::new)).render(rows);
     }
 
     /** Returns the line that tells how far back an OutTable stream knows its ids. */

@@ -48,6 +48,9 @@ public final class StreamCommand {
                 description = "How long to keep records, for instance 7d (default: forever).")
         private @Nullable Duration retention;
 
+        @Option(names = "--compact", description = "Keep only the newest record of each key.")
+        private boolean compact;
+
         @Option(
                 names = "--out-table",
                 paramLabel = "integer|text",
@@ -63,7 +66,7 @@ public final class StreamCommand {
         @Override
         protected int run(Session session) {
             ObjectRef ref = session.names().ref("Stream", stream);
-            NewStream wanted = new NewStream(ref, partitions, replicas, retention, ids);
+            NewStream wanted = new NewStream(ref, partitions, replicas, retention, ids, compact);
             if (dryRun && session.output().format() == Format.YAML) {
                 session.output().print(wanted.document());
                 return ExitCode.OK;

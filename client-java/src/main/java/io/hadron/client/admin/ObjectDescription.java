@@ -25,6 +25,7 @@ public record ObjectDescription(ObjectInfo object, List<PartitionStatus> partiti
      * @param committedEnd offset after the last committed record
      * @param sizeBytes size of the record batches in bytes, before compression by the storage
      * @param ids null unless the stream is an OutTable
+     * @param compaction null unless the stream has key compaction
      */
     public record PartitionStatus(
             int index,
@@ -34,7 +35,21 @@ public record ObjectDescription(ObjectInfo object, List<PartitionStatus> partiti
             long lowMark,
             long committedEnd,
             long sizeBytes,
-            @Nullable Ids ids) {
+            @Nullable Ids ids,
+            @Nullable Compaction compaction) {
+        /** A partition of a stream without key compaction. */
+        public PartitionStatus(
+                int index,
+                String leader,
+                long term,
+                boolean serving,
+                long lowMark,
+                long committedEnd,
+                long sizeBytes,
+                @Nullable Ids ids) {
+            this(index, leader, term, serving, lowMark, committedEnd, sizeBytes, ids, null);
+        }
+
         /** A partition of a stream that is no OutTable. */
         public PartitionStatus(
                 int index,
@@ -57,4 +72,12 @@ public record ObjectDescription(ObjectInfo object, List<PartitionStatus> partiti
      *     with a timestamp before it, in milliseconds since 1970; 0 = nothing is forgotten
      */
     public record Ids(long entries, long bytes, long floor) {}
+
+    /**
+     * The progress of key compaction on a partition's leader.
+     *
+     * @param compactedTo below this offset, each key has at most one record
+     * @param tombstonesRemovedTo below this offset, tombstones are removed
+     */
+    public record Compaction(long compactedTo, long tombstonesRemovedTo) {}
 }

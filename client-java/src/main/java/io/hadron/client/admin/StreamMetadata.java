@@ -11,6 +11,7 @@ import java.util.List;
  * @param maxRecordBytes largest record that the stream accepts, in bytes; 0 = no limit
  * @param partitions the partitions, by index
  * @param outTable whether the stream stores one record for each id
+ * @param compacted whether the stream has key compaction
  */
 public record StreamMetadata(
         String namespace,
@@ -18,9 +19,21 @@ public record StreamMetadata(
         long id,
         int maxRecordBytes,
         List<PartitionMetadata> partitions,
-        boolean outTable) {
+        boolean outTable,
+        boolean compacted) {
     public StreamMetadata {
         partitions = List.copyOf(partitions);
+    }
+
+    /** A stream without key compaction. */
+    public StreamMetadata(
+            String namespace,
+            String name,
+            long id,
+            int maxRecordBytes,
+            List<PartitionMetadata> partitions,
+            boolean outTable) {
+        this(namespace, name, id, maxRecordBytes, partitions, outTable, false);
     }
 
     /** A stream that is no OutTable. */

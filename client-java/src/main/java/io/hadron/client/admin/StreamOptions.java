@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param retentionTime records older than this may be dropped; default: keep all
  * @param retentionBytes bytes kept in each partition; default: keep all
  * @param maxRecordBytes default: 1 MiB
+ * @param compact whether only the newest record of each key stays
  */
 public record StreamOptions(
         int partitions,
         int replicas,
         @Nullable Duration retentionTime,
         long retentionBytes,
-        int maxRecordBytes) {
+        int maxRecordBytes,
+        boolean compact) {
     public StreamOptions {
         if (partitions < 0
                 || replicas < 0
@@ -30,6 +32,16 @@ public record StreamOptions(
         }
     }
 
+    /** The settings of a stream without key compaction. */
+    public StreamOptions(
+            int partitions,
+            int replicas,
+            @Nullable Duration retentionTime,
+            long retentionBytes,
+            int maxRecordBytes) {
+        this(partitions, replicas, retentionTime, retentionBytes, maxRecordBytes, false);
+    }
+
     /** Returns the default of every setting. */
     public static StreamOptions defaults() {
         return new StreamOptions(0, 0, null, 0, 0);
@@ -37,27 +49,38 @@ public record StreamOptions(
 
     /** Returns a copy with this number of partitions. */
     public StreamOptions withPartitions(int value) {
-        return new StreamOptions(value, replicas, retentionTime, retentionBytes, maxRecordBytes);
+        return new StreamOptions(
+                value, replicas, retentionTime, retentionBytes, maxRecordBytes, compact);
     }
 
     /** Returns a copy with this number of copies of each partition. */
     public StreamOptions withReplicas(int value) {
-        return new StreamOptions(partitions, value, retentionTime, retentionBytes, maxRecordBytes);
+        return new StreamOptions(
+                partitions, value, retentionTime, retentionBytes, maxRecordBytes, compact);
     }
 
     /** Returns a copy with this age limit. */
     public StreamOptions withRetentionTime(Duration value) {
-        return new StreamOptions(partitions, replicas, value, retentionBytes, maxRecordBytes);
+        return new StreamOptions(
+                partitions, replicas, value, retentionBytes, maxRecordBytes, compact);
     }
 
     /** Returns a copy with this size limit of each partition. */
     public StreamOptions withRetentionBytes(long value) {
-        return new StreamOptions(partitions, replicas, retentionTime, value, maxRecordBytes);
+        return new StreamOptions(
+                partitions, replicas, retentionTime, value, maxRecordBytes, compact);
     }
 
     /** Returns a copy with this size limit of a record. */
     public StreamOptions withMaxRecordBytes(int value) {
-        return new StreamOptions(partitions, replicas, retentionTime, retentionBytes, value);
+        return new StreamOptions(
+                partitions, replicas, retentionTime, retentionBytes, value, compact);
+    }
+
+    /** Returns a copy with or without key compaction. */
+    public StreamOptions withCompact(boolean value) {
+        return new StreamOptions(
+                partitions, replicas, retentionTime, retentionBytes, maxRecordBytes, value);
     }
 
     /** Returns the YAML document of a stream with these settings. */
@@ -66,7 +89,8 @@ public record StreamOptions(
                 (retentionTime == null
                                 ? ""
                                 : "    time: " + duration(retentionTime.toMillis()) + "\n")
-                        + size("    size", retentionBytes);
+                        + size("    size", retentionBytes)
+                        + (compact ? "    compact: true\n" : "");
         String spec =
                 (partitions == 0 ? "" : "  partitions: " + partitions + "\n")
                         + (replicas == 0 ? "" : "  replicas: " + replicas + "\n")

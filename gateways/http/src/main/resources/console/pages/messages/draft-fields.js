@@ -1,4 +1,4 @@
-import { Button, Field, onValue } from '../../kit/controls.js';
+import { Button, Check, Field, onValue } from '../../kit/controls.js';
 import { html } from '../../kit/html.js';
 
 /**
@@ -10,8 +10,8 @@ import { html } from '../../kit/html.js';
 // A field with more text makes typing slow.
 const LONGEST_EDITABLE = 128 * 1024;
 
-/** @param {{draft: Draft, onChange: (draft: Draft) => void}} props */
-export function DraftFields({ draft, onChange }) {
+/** @param {{draft: Draft, compacted?: boolean, onChange: (draft: Draft) => void}} props */
+export function DraftFields({ draft, compacted, onChange }) {
   const { key, value, headers } = draft;
   // A text area reports every line end as a line feed.
   const crlf = value.value?.includes('\r\n') && !/\r(?!\n)|(?<!\r)\n/.test(value.value);
@@ -25,7 +25,12 @@ export function DraftFields({ draft, onChange }) {
       <${ContentInput} tag="textarea" rows="8" content=${value} onChange=${setValue}
         placeholder=${value.value === null ? 'No value' : 'Text or JSON'} />
     <//>
-    <${Field} label="Key"><${ContentInput} content=${key} onChange=${setKey} placeholder="Optional" /><//>
+    <${Field} label="Key">
+      <${ContentInput} content=${key} onChange=${setKey} placeholder=${compacted ? 'Required' : 'Optional'} />
+    <//>
+    ${compacted && html`
+      <${Check} checked=${value.value === null}
+        onChange=${(/** @type {boolean} */ on) => setValue({ value: on ? null : '' })}>Delete this key<//>`}
     <div class="stack tight">
       ${headers.length > 0 && html`<span class="field-label">Headers</span>`}
       ${headers.map((header, index) => html`

@@ -62,7 +62,7 @@ function Unread({ forbidden }) {
   if (forbidden) return html`<${Notice} icon="lock" title="The contents are hidden">${forbidden}<//>`;
   return html`
     <${Notice} title="This offset holds no readable message">
-      It is not written yet, retention has removed it, or its transaction has not committed.
+      It is not written yet, retention or key compaction has removed it, or its transaction has not committed.
     <//>`;
 }
 

@@ -11,10 +11,10 @@ import { placeOf } from './message.js';
 
 /**
  * Publishes a new message, or a copy of `original`.
- * @param {{stream: string, outTable: boolean, original?: import('./message.js').Message,
+ * @param {{stream: string, outTable: boolean, compacted?: boolean, original?: import('./message.js').Message,
  *   onClose: () => void}} props
  */
-export function PublishDialog({ stream, outTable, original, onClose }) {
+export function PublishDialog({ stream, outTable, compacted, original, onClose }) {
   const [draft, setDraft] = useState(() => outTable && !original
     ? { ...draftOf(), headers: [{ name: 'ce_id', value: '' }] }
     : draftOf(original));
@@ -27,7 +27,7 @@ export function PublishDialog({ stream, outTable, original, onClose }) {
           All groups and pipelines of ${stream} get a new message. Fields that you do not edit keep their bytes.
         </p>`}
       ${outTable && html`<${Notice}>This stream stores each id once. The id is the header <code>ce_id</code>.<//>`}
-      <${DraftFields} draft=${draft} onChange=${setDraft} />
+      <${DraftFields} draft=${draft} onChange=${setDraft} compacted=${compacted} />
     <//>`;
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { Action } from '../../kit/action.js';
 import { path } from '../../kit/api.js';
-import { Field, onValue } from '../../kit/controls.js';
+import { Check, Field, onValue } from '../../kit/controls.js';
 import { html } from '../../kit/html.js';
 import { need } from '../../kit/rights.js';
 import { go, useNamespace } from '../../kit/router.js';
@@ -23,7 +23,8 @@ export function CreateStream({ label, kind }) {
     autocomplete: 'off',
     onInput: onValue((text) => setForm({ ...form, [field]: text.trim() })),
   });
-  const flags = Object.entries(query).map(([flag, value]) => value && `--${flag}=${value}`);
+  const flags = Object.entries(query)
+    .map(([flag, value]) => value && (flag === 'compact' ? '--compact' : `--${flag}=${value}`));
   const named = namespace && /^[\w.-]{1,100}$/.test(name);
   return html`
     <${Action} label=${label} kind=${kind} icon="plus" title="Create a stream" confirm="Create"
@@ -39,5 +40,9 @@ export function CreateStream({ label, kind }) {
         ${SETTINGS.map(({ label: title, ...input }) => html`
           <${Field} label=${title}><input ...${input} ...${bind(input.name)} /><//>`)}
       </div>
+      <${Check} checked=${Boolean(form.compact)}
+        onChange=${(/** @type {boolean} */ on) => setForm({ ...form, compact: on ? 'true' : '' })}>
+        Keep only the newest record of each key
+      <//>
     <//>`;
 }

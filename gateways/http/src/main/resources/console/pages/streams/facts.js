@@ -2,9 +2,9 @@ import { bytes } from '../../kit/format.js';
 
 /**
  * @typedef {{partition: number, leader: string, term: number, serving: boolean, lowMark: number,
- *   committedEnd: number, sizeBytes: number}} Partition
+ *   committedEnd: number, sizeBytes: number, compactedTo?: number, tombstonesRemovedTo?: number}} Partition
  * @typedef {{type?: string, partitions: number, replicas: number,
- *   retention?: {time?: string, size?: string}}} Spec
+ *   retention?: {time?: string, size?: string, compact?: boolean}}} Spec
  * @typedef {{namespace: string, name: string, id: number, spec: Spec}} Stream
  * @typedef {Stream & {status: {partitions?: Partition[]}}} DescribedStream
  */
@@ -12,6 +12,7 @@ import { bytes } from '../../kit/format.js';
 /** @param {Stream} stream */
 export function retentionOf({ spec: { retention = {} } }) {
   const limits = [retention.time, retention.size && `${retention.size} a partition`].filter(Boolean);
+  if (retention.compact) return ['compacted', ...limits].join(', ');
   return limits.join(' or ') || 'unlimited';
 }
 

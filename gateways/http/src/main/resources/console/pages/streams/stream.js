@@ -44,6 +44,13 @@ const PARTITION_COLUMNS = [
   { ...countColumn('Size', (row) => row.sizeBytes), cell: (row) => bytes(row.serving ? row.sizeBytes : null) },
 ];
 
+/** @type {import('../../kit/table.js').Column<Partition>[]} */
+const COMPACTED_COLUMNS = [
+  ...PARTITION_COLUMNS,
+  countColumn('Compacted to', (row) => row.compactedTo ?? null),
+  { ...countColumn('Tombstones removed to', (row) => row.tombstonesRemovedTo ?? null), width: 200, optional: true },
+];
+
 /** @param {{namespace: string, name: string}} props */
 export default function StreamPage({ namespace, name }) {
   const stream = fullName({ namespace, name });
@@ -53,6 +60,8 @@ export default function StreamPage({ namespace, name }) {
   const [publishing, setPublishing] = useParam('publish');
   const [place] = useParam('message');
   const outTable = data?.spec.type === 'OutTable';
+  const compacted = data?.spec.retention?.compact;
+  const badge = outTable ? 'OutTable' : compacted && 'Compacted';
   const charts = !missingRight([need('cluster: view')]);
   const actions = html`
     ${charts && html`<${RangeSwitch} />`}
@@ -63,7 +72,7 @@ export default function StreamPage({ namespace, name }) {
   // The id is a key, since a stream that is deleted and created again has other messages.
   return html`
     <${Page} title=${html`<${Text} value=${name} />`} subtitle=${data && summary(data)} actions=${data && actions}
-      state=${outTable && html`<span class="badge neutral">OutTable</span>`}>
+      state=${badge && html`<span class="badge neutral">${badge}</span>`}>
       <${Await} of=${described}>${(/** @type {DescribedStream} */ found) => html`
         <${Findings} object="Stream/${stream}" />
         ${charts && html`<${Traffic} stream=${stream} />`}
@@ -71,7 +80,8 @@ export default function StreamPage({ namespace, name }) {
         ${place && html`
           <${MessageDrawer} key=${-found.id} stream=${stream} place=${place} outTable=${outTable} />`}
         ${publishing && html`
-          <${PublishDialog} stream=${stream} outTable=${outTable} onClose=${() => setPublishing('')} />`}`}<//>
+          <${PublishDialog} stream=${stream} outTable=${outTable} compacted=${compacted}
+            onClose=${() => setPublishing('')} />`}`}<//>
     <//>`;
 }
 
@@ -115,7 +125,8 @@ function StreamTabs({ described }) {
       label: 'Partitions',
       count: spec.partitions,
       body: html`
-        <${Table} label="Partitions" columns=${PARTITION_COLUMNS} rows=${status.partitions ?? []}
+        <${Table} label="Partitions" columns=${spec.retention?.compact ? COMPACTED_COLUMNS : PARTITION_COLUMNS}
+          rows=${status.partitions ?? []}
           rowKey=${(/** @type {Partition} */ row) => row.partition}
           href=${(/** @type {Partition} */ row) => objectHref('Stream', stream, { partition: row.partition })} />`,
     },

@@ -15,12 +15,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
@@ -31,7 +33,7 @@ final class ListenerMethod implements Handler {
 
     private final Object bean;
     private final Method method;
-    private final List<Function<Delivery, Object>> arguments = new ArrayList<>();
+    private final List<Function<Delivery, @Nullable Object>> arguments = new ArrayList<>();
 
     ListenerMethod(Object bean, Method declared, Function<Class<?>, Codec<?>> json) {
         // A future would be acked before its work is done.
@@ -82,7 +84,7 @@ final class ListenerMethod implements Handler {
                                 + "; use an array or a record: "
                                 + declared);
             }
-            arguments.add(argument(type, json));
+            arguments.add(argument(type, isNullable(each), json));
         }
     }
 
@@ -116,8 +118,8 @@ final class ListenerMethod implements Handler {
                 && !method.getDeclaringClass().getPackageName().equals(proxy.getPackageName());
     }
 
-    private static Function<Delivery, Object> argument(
-            Class<?> type, Function<Class<?>, Codec<?>> json) {
+    private static Function<Delivery, @Nullable Object> argument(
+            Class<?> type, boolean nullable, Function<Class<?>, Codec<?>> json) {
         if (type == Delivery.class || type == Message.class) {
             return delivery -> delivery;
         }
@@ -125,7 +127,23 @@ final class ListenerMethod implements Handler {
                 type == byte[].class
                         ? Codec.<byte[]>of(bytes -> bytes, bytes -> bytes)
                         : type == String.class ? Codec.text() : json.apply(type);
-        return delivery -> delivery.decode(codec);
+        return delivery -> {
+            if (delivery.valueBuffer() != null) {
+                return delivery.decode(codec);
+            }
+            if (!nullable) {
+                throw new IllegalArgumentException(
+                        "the record has no value; mark the parameter @Nullable to receive tombstones");
+            }
+            return null;
+        };
+    }
+
+    /** Spring 6 does not see annotations of the type, such as JSpecify's. */
+    private static boolean isNullable(Parameter parameter) {
+        return MethodParameter.forParameter(parameter).isOptional()
+                || Arrays.stream(parameter.getAnnotatedType().getAnnotations())
+                        .anyMatch(each -> each.annotationType().getSimpleName().equals("Nullable"));
     }
 
     @Override

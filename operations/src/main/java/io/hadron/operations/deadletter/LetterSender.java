@@ -27,7 +27,7 @@ final class LetterSender implements AutoCloseable {
     private final SentBefore sentBefore;
     private final Allowance allowance;
     private final TreeMap<String, Publisher> publishers = new TreeMap<>();
-    private final TreeMap<String, Boolean> outTables = new TreeMap<>();
+    private final TreeMap<String, List<StreamMetadata>> streams = new TreeMap<>();
     private final TreeMap<String, String> goneStreams = new TreeMap<>();
     private @Nullable HadronException failedSearch;
 
@@ -89,7 +89,15 @@ final class LetterSender implements AutoCloseable {
                     "it does not contain the whole record, and the original no longer exists");
         }
         try {
-            if (outTables.computeIfAbsent(stream, this::isOutTable)) {
+            List<StreamMetadata> found =
+                    streams.computeIfAbsent(stream, name -> call.admin().metadata(List.of(name)));
+            if (target == null && found.stream().anyMatch(StreamMetadata::compacted)) {
+                throw refused(
+                        stream
+                                + " is compacted, and the letter would replace a newer record of its key; to send it anyway, add --to "
+                                + stream);
+            }
+            if (found.stream().anyMatch(StreamMetadata::outTable)) {
                 throw refused(
                         stream
                                 + " is an OutTable, and would drop the letter if it knows its id; choose another stream with --to, or move the group back with group seek");
@@ -142,10 +150,6 @@ final class LetterSender implements AutoCloseable {
         return receipt.isCompletedExceptionally()
                 && receipt.exceptionNow() instanceof HadronException refusal
                 && refusal.code() == ErrorCode.RECORD_TOO_LARGE;
-    }
-
-    private boolean isOutTable(String stream) {
-        return call.admin().metadata(List.of(stream)).stream().anyMatch(StreamMetadata::outTable);
     }
 
     private static HadronException refused(String why) {

@@ -17,7 +17,8 @@ public record NewStream(
         @Nullable Integer partitions,
         @Nullable Integer replicas,
         @Nullable Duration retention,
-        Dedupe.@Nullable IdKind ids) {
+        Dedupe.@Nullable IdKind ids,
+        boolean compact) {
     /** Returns the stream's document as YAML. */
     public String document() {
         String document =
@@ -26,7 +27,8 @@ public record NewStream(
                                 positive("--replicas", replicas),
                                 retention,
                                 0,
-                                0)
+                                0,
+                                compact)
                         .document(ref.namespace(), ref.name());
         if (ids != null) {
             document +=

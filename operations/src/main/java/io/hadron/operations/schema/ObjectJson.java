@@ -61,15 +61,21 @@ public final class ObjectJson {
         ObjectNode status = Json.object();
         ArrayNode partitions = status.putArray("partitions");
         for (ObjectDescription.PartitionStatus partition : description.partitions()) {
-            partitions
-                    .addObject()
-                    .put("partition", partition.index())
-                    .put("leader", partition.leader())
-                    .put("term", partition.term())
-                    .put("serving", partition.serving())
-                    .put("lowMark", partition.lowMark())
-                    .put("committedEnd", partition.committedEnd())
-                    .put("sizeBytes", partition.sizeBytes());
+            ObjectNode row =
+                    partitions
+                            .addObject()
+                            .put("partition", partition.index())
+                            .put("leader", partition.leader())
+                            .put("term", partition.term())
+                            .put("serving", partition.serving())
+                            .put("lowMark", partition.lowMark())
+                            .put("committedEnd", partition.committedEnd())
+                            .put("sizeBytes", partition.sizeBytes());
+            ObjectDescription.Compaction compaction = partition.compaction();
+            if (compaction != null) {
+                row.put("compactedTo", compaction.compactedTo())
+                        .put("tombstonesRemovedTo", compaction.tombstonesRemovedTo());
+            }
             ObjectDescription.Ids ids = partition.ids();
             if (ids != null) {
                 status.putObject("ids")

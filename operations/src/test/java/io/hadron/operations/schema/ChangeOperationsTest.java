@@ -42,7 +42,7 @@ class ChangeOperationsTest {
 
     @Test
     void anExistingStreamIsNotChanged() {
-        NewStream wider = new NewStream(NAMES.ref("Stream", ORDERS), 2, null, null, null);
+        NewStream wider = new NewStream(NAMES.ref("Stream", ORDERS), 2, null, null, null, false);
         var failure =
                 catchThrowableOfType(
                         OperationFailure.class,

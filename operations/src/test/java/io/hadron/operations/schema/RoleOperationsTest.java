@@ -112,7 +112,7 @@ class RoleOperationsTest {
 
     @Test
     void streamCreateKeepsTheQuota() {
-        var stream = new NewStream(NAMES.ref("Stream", "shop/more"), 1, null, null, null);
+        var stream = new NewStream(NAMES.ref("Stream", "shop/more"), 1, null, null, null, false);
         assertThatThrownBy(() -> ChangeOperations.createStream(CALL, stream, false))
                 .hasMessageContaining("its quota is 2");
     }

@@ -100,6 +100,10 @@ final class FromWire {
                                 status.getIds().getEntries(),
                                 status.getIds().getBytes(),
                                 status.getIds().getFloor())
+                        : null,
+                status.hasCompactedTo()
+                        ? new ObjectDescription.Compaction(
+                                status.getCompactedTo(), status.getTombstonesRemovedTo())
                         : null);
     }
 
@@ -120,7 +124,8 @@ final class FromWire {
                 info.getId(),
                 info.getMaxRecordBytes(),
                 partitions,
-                info.getOutTable());
+                info.getOutTable(),
+                info.getCompacted());
     }
 
     private static StreamMetadata.PartitionMetadata partition(

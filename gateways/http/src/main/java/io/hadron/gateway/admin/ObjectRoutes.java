@@ -47,6 +47,8 @@ final class ObjectRoutes {
                     "replicas", 1, Integer.MAX_VALUE, "Default: one on each node, at most 3.");
     private static final Param<Duration> RETENTION =
             Param.duration("retention", "How long to keep records, such as 7d. Default: forever.");
+    private static final Param<Boolean> COMPACT =
+            Param.flag("compact", "Keep only the newest record of each key.");
     private static final Param<String> OUT_TABLE =
             Param.choice("outTable", "Store each id of this kind once.", "integer", "text");
 
@@ -70,7 +72,14 @@ final class ObjectRoutes {
                         .handle(request -> list(polls, request, "Stream")),
                 Route.put("/streams/{namespace}/{name}", "Create a stream; never change one.")
                         .command("stream create")
-                        .params(PARTITIONS, REPLICAS, RETENTION, OUT_TABLE, DRY_RUN, OUTPUT)
+                        .params(
+                                PARTITIONS,
+                                REPLICAS,
+                                RETENTION,
+                                COMPACT,
+                                OUT_TABLE,
+                                DRY_RUN,
+                                OUTPUT)
                         .alsoAnswers(YAML)
                         .handle(ObjectRoutes::createStream),
                 Route.post("/delete", "Delete objects, all or none.")
@@ -125,7 +134,8 @@ final class ObjectRoutes {
                         request.find(PARTITIONS),
                         request.find(REPLICAS),
                         retention,
-                        ids);
+                        ids,
+                        request.get(COMPACT));
         if (!wantsYaml(request)) {
             return Answer.json(
                     ChangeOperations.createStream(request, stream, request.get(DRY_RUN)).json());

@@ -63,6 +63,7 @@ public final class PublishRoutes {
                                 Upload.TYPE,
                                 Upload.ID,
                                 Upload.AFTER,
+                                Upload.DELETE,
                                 ACKS,
                                 CREATE,
                                 ATOMIC)

@@ -38,6 +38,9 @@ public final class Upload {
                     Duration.ofDays(36_500),
                     "Consumer groups get the records only after this delay.");
 
+    static final Param<Boolean> DELETE =
+            Param.flag("delete", "Publishes a tombstone for the key. The body must be empty.");
+
     /** Records up to this size stay in memory after the check, and are not parsed again. */
     private static final long MOST_KEPT_BYTES = 2 << 20;
 
@@ -69,7 +72,9 @@ public final class Upload {
         boolean json = structured || (type.equals(NDJSON) && !binary);
         byte[] bytes = json ? BodyText.of(request) : request.body();
         this.bodyBytes = bytes.length;
-        if (json) {
+        if (request.has(DELETE) && request.get(DELETE)) {
+            this.body = Body.of(tombstone(request.find(KEY), bytes));
+        } else if (json) {
             this.body =
                     structured
                             ? new CloudEventsJson(bytes, type.equals(BATCH), this::beforeRecord)
@@ -79,6 +84,15 @@ public final class Upload {
             charge.accept(bytes.length);
             this.body = Body.of(whole(request, bytes, binary));
         }
+    }
+
+    private static Event tombstone(@Nullable String key, byte[] body) {
+        if (key == null || body.length > 0) {
+            throw OperationFailure.usage(
+                    "delete needs a key and an empty body",
+                    "To delete several keys, send NDJSON with null values instead.");
+        }
+        return Event.tombstone(key);
     }
 
     private static Event whole(Request request, byte[] bytes, boolean isCloudEvent) {

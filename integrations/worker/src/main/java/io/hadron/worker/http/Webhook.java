@@ -87,6 +87,9 @@ final class Webhook implements Sink {
                         .append("\r\nContent-Length: ")
                         .append(length)
                         .append("\r\n");
+        if (message.isTombstone()) {
+            appendAttribute(lines, "Hadron-Deleted-Key", Objects.requireNonNull(message.key()));
+        }
         for (RecordHeader header : message.headers()) {
             byte[] value = header.value();
             if (value != null && ATTRIBUTE.matcher(header.key()).matches()) {

@@ -6,6 +6,7 @@ import io.hadron.client.Message;
 import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.client.admin.StreamMetadata;
 import io.hadron.operations.job.JobStreams;
 import io.hadron.plugin.Emitter;
 import io.hadron.plugin.Fatal;
@@ -48,7 +49,8 @@ final class StreamSource implements Source {
      */
     @Override
     public void list(Splits found) {
-        long streamId = client.admin().metadata(List.of(stream)).getFirst().id();
+        StreamMetadata input = client.admin().metadata(List.of(stream)).getFirst();
+        long streamId = input.id();
         int room = ALL_INLINE_BYTES;
         for (PartitionOffsets range : client.admin().offsets(stream, StartAt.first())) {
             try (Reader reader =
@@ -56,6 +58,9 @@ final class StreamSource implements Source {
                 for (Message record = streams.next(reader);
                         record != null && record.offset() < range.committedEnd();
                         record = streams.next(reader)) {
+                    if (input.compacted() && record.isTombstone()) {
+                        continue;
+                    }
                     ByteBuffer value = record.valueBuffer();
                     int size = value == null ? 0 : value.remaining();
                     boolean inline = size <= Math.min(INLINE_BYTES, room);
@@ -84,7 +89,7 @@ final class StreamSource implements Source {
         String gone =
                 "The record was removed from "
                         + stream
-                        + " after the listing. Keep the stream, with a retention longer than the job.";
+                        + " after the listing. Keep the stream, with a retention and a compactAfter longer than the job.";
         try (Reader reader =
                 client.reader(stream)
                         .streamId(Long.parseLong(split.data()))
