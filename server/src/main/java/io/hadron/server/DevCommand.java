@@ -44,6 +44,12 @@ final class DevCommand implements Callable<Integer> {
     private int httpPort;
 
     @Option(
+            names = "--kafka-port",
+            description =
+                    "Serve Kafka's clients on this port, 0 for any. Of a cluster: the first node's.")
+    private @Nullable Integer kafkaPort;
+
+    @Option(
             names = "--nodes",
             description = "Nodes, each a process of its own (default: ${DEFAULT-VALUE}).",
             defaultValue = "1")
@@ -109,6 +115,9 @@ final class DevCommand implements Callable<Integer> {
         settings.put("HADRON_NODE_DATA", folder.toString());
         settings.put("HADRON_LISTEN_PORT", Integer.toString(port));
         settings.put("HADRON_ADMIN_PORT", Integer.toString(httpPort));
+        ServerMain.putKafkaPort(settings, kafkaPort);
+        settings.putIfAbsent("HADRON_KAFKA_AUTO_CREATE", "true");
+        settings.putIfAbsent("HADRON_KAFKA_INITIAL_REBALANCE_DELAY", "0s");
         // With a secret, other nodes may join and later look for this node at the same address.
         boolean alone = settings.getOrDefault("HADRON_CLUSTER_SECRET", "").isEmpty();
         int controllerPort = alone ? 0 : DevLayout.controllerPort(httpPort, 0);
@@ -141,6 +150,7 @@ final class DevCommand implements Callable<Integer> {
                             nodes,
                             port,
                             httpPort,
+                            kafkaPort,
                             security == null ? null : security.clusterSecret());
         } catch (IllegalArgumentException e) {
             System.err.println("error: " + e.getMessage());

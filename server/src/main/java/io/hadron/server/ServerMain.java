@@ -124,6 +124,11 @@ public final class ServerMain {
         private @Nullable Integer httpPort;
 
         @Option(
+                names = "--kafka-port",
+                description = "Serve Kafka's clients on this port (kafka.enabled, kafka.port).")
+        private @Nullable Integer kafkaPort;
+
+        @Option(
                 names = "--join",
                 paramLabel = "HOST:PORT[,...]",
                 description = "Nodes of the cluster to join, if this node is new (cluster.join).")
@@ -135,7 +140,15 @@ public final class ServerMain {
             put(more, "HADRON_LISTEN_PORT", port);
             put(more, "HADRON_ADMIN_PORT", httpPort);
             put(more, "HADRON_CLUSTER_JOIN", join);
+            putKafkaPort(more, kafkaPort);
             return run(() -> node.load(more));
+        }
+    }
+
+    static void putKafkaPort(Map<String, String> settings, @Nullable Integer port) {
+        if (port != null) {
+            settings.put("HADRON_KAFKA_ENABLED", "true");
+            settings.put("HADRON_KAFKA_PORT", port.toString());
         }
     }
 
@@ -296,11 +309,17 @@ public final class ServerMain {
         System.out.print(
                 String.format(
                         Locale.ROOT,
-                        "ready %s %s://%s:%d data=%s pid=%d in %d ms%n",
+                        "ready %s %s://%s:%d%s data=%s pid=%d in %d ms%n",
                         url,
                         scheme,
                         HostPort.inAddress(config.admin().host()),
                         node.adminPort(),
+                        node.kafkaPort() < 0
+                                ? ""
+                                : " kafka="
+                                        + config.kafka()
+                                                .addressForClients(
+                                                        config.listen(), node.kafkaPort()),
                         config.node().data(),
                         ProcessHandle.current().pid(),
                         millis));

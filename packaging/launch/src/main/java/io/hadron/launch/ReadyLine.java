@@ -26,6 +26,11 @@ public record ReadyLine(String text) {
         return portOf(word("http"));
     }
 
+    /** Returns {@code bootstrap.servers} for Kafka's clients. A cluster names all its nodes. */
+    public String kafka() {
+        return word("kafka=").substring("kafka=".length());
+    }
+
     private String word(String start) {
         return Stream.of(text.split(" "))
                 .filter(word -> word.startsWith(start))

@@ -31,6 +31,10 @@ public final class ServingWatch {
         this.metadata = metadata;
     }
 
+    public MetadataView current() {
+        return metadata.get();
+    }
+
     /** The metadata has changed. Any thread. */
     public void changed() {
         lock.lock();
@@ -43,7 +47,7 @@ public final class ServingWatch {
     }
 
     /** Runs the action, which must return at once, on every change. */
-    void onChange(Runnable action) {
+    public void onChange(Runnable action) {
         listeners.add(action);
     }
 

@@ -2,6 +2,7 @@ package io.hadron.server.config;
 
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.SecurityMode;
+import java.util.List;
 
 /** All settings of one node. Relations between sections are checked here. */
 public record ServerConfig(
@@ -11,6 +12,8 @@ public record ServerConfig(
         @Section("The address of the broker port.") ListenConfig listen,
         @Section("The HTTP port for the console, the API, health, readiness and metrics.")
                 AdminConfig admin,
+        @Section("The port for Kafka's clients. It shares listen.tls and the limits.")
+                KafkaConfig kafka,
         @Section("The network between the nodes.") PeerConfig peer,
         @Section("The pace at which replicas that are behind catch up.")
                 ReplicationConfig replication,
@@ -46,6 +49,16 @@ public record ServerConfig(
                 peer.port() == 0
                         || (peer.port() != listen.port() && peer.port() != controller.port()),
                 "peer.port must differ from listen.port and controller.port, it is " + peer.port());
+        Checks.that(
+                !kafka.enabled()
+                        || kafka.port() == 0
+                        || !List.of(
+                                        listen.port(),
+                                        admin.enabled() ? admin.port() : 0,
+                                        controller.port(),
+                                        peer.port())
+                                .contains(kafka.port()),
+                "kafka.port must differ from the node's other ports, it is " + kafka.port());
         if (security.mode() == SecurityMode.REQUIRED) {
             strong("cluster.secret", cluster.secret());
             strong("cluster.otherSecret", cluster.otherSecret());

@@ -14,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -81,7 +82,7 @@ public final class DevCluster {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             System.err.println("error: the cluster did not start: " + cause.getMessage());
             System.err.println(
-                    "See the lines above; stop what uses the ports, or choose others with --port and --http-port.");
+                    "See the lines above; stop what uses the ports, or choose others with --port, --http-port and --kafka-port.");
             exitCode = 1;
             stop();
             return 1;
@@ -89,8 +90,9 @@ public final class DevCluster {
         // One write: the nodes may log to the same file.
         System.out.print(
                 String.format(
-                        "ready %s nodes=%d data=%s in %d ms%n",
+                        "ready %s%s nodes=%d data=%s in %d ms%n",
                         url,
+                        kafkaWord(),
                         nodes.size(),
                         layout.data(),
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)));
@@ -175,6 +177,9 @@ public final class DevCluster {
             others.remove(place);
             command.set("HADRON_CLUSTER_JOIN", addresses(others));
         }
+        if (!layout.kafkaPorts().isEmpty()) {
+            command.arguments("--kafka-port", layout.kafkaPorts().get(nodes.size()).toString());
+        }
         NodeProcess node = command.start(place.name());
         nodes.add(node);
         var _ =
@@ -202,6 +207,12 @@ public final class DevCluster {
                 .set("HADRON_PEER_PORT", Integer.toString(place.peerPort()))
                 .errors(ProcessBuilder.Redirect.PIPE)
                 .onLine(line -> print(place.name(), line));
+    }
+
+    private String kafkaWord() {
+        StringJoiner word = new StringJoiner(",", " kafka=", "").setEmptyValue("");
+        layout.kafkaPorts().forEach(port -> word.add("127.0.0.1:" + port));
+        return word.toString();
     }
 
     private static void print(String node, String line) {

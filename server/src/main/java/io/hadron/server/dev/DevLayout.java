@@ -44,6 +44,7 @@ public final class DevLayout {
     private final Properties kept;
     private final SecureRandom random = new SecureRandom();
     private final List<DevPlace> places = new ArrayList<>();
+    private final List<Integer> kafkaPorts = new ArrayList<>();
 
     private DevLayout(Path data, Properties kept) {
         this.data = data;
@@ -59,12 +60,21 @@ public final class DevLayout {
      * @throws IllegalArgumentException if the directory holds a larger cluster
      */
     public static DevLayout open(Path data, int nodes, int port, int httpPort) throws IOException {
-        return open(data, nodes, port, httpPort, null);
+        return open(data, nodes, port, httpPort, null, null);
     }
 
-    /** As {@link #open(Path, int, int, int)}. A given secret is used, but not saved. */
+    /**
+     * As {@link #open(Path, int, int, int)}. A given secret is used, but not saved.
+     *
+     * @param kafkaPort as port, for Kafka's clients; null = no listener
+     */
     public static DevLayout open(
-            Path data, int nodes, int port, int httpPort, @Nullable String secret)
+            Path data,
+            int nodes,
+            int port,
+            int httpPort,
+            @Nullable Integer kafkaPort,
+            @Nullable String secret)
             throws IOException {
         Files.createDirectories(data);
         Path file = data.resolve(FILE);
@@ -84,6 +94,13 @@ public final class DevLayout {
         DevLayout layout = new DevLayout(data, kept);
         for (int i = 0; i < nodes; i++) {
             layout.place(i, port == 0 ? 0 : port + i, httpPort == 0 ? 0 : httpPort + i);
+            if (kafkaPort != null) {
+                layout.kafkaPorts.add(
+                        layout.keep(
+                                "node-" + (i + 1) + ".kafkaPort",
+                                kafkaPort == 0 ? 0 : kafkaPort + i,
+                                0));
+            }
         }
         kept.setProperty("nodes", Integer.toString(nodes));
         if (secret == null) {
@@ -165,6 +182,11 @@ public final class DevLayout {
     /** The nodes, in order. */
     public List<DevPlace> places() {
         return List.copyOf(places);
+    }
+
+    /** The ports for Kafka's clients, in the order of the nodes; empty without listeners. */
+    public List<Integer> kafkaPorts() {
+        return List.copyOf(kafkaPorts);
     }
 
     /** The cluster secret. */

@@ -160,7 +160,8 @@ public final class BrokerMetrics implements AutoCloseable {
         registry.close();
     }
 
-    LongAdder adder(String name, String help, String... labels) {
+    /** Registers a counter with pairs of label and value. The caller must keep the adder. */
+    public LongAdder adder(String name, String help, String... labels) {
         LongAdder adder = new LongAdder();
         FunctionCounter.builder(name, adder, LongAdder::sum)
                 .description(help)

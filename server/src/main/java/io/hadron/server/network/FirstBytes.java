@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /** Recognizes other protocols by the first four bytes of a connection. */
-enum FirstBytes {
+public enum FirstBytes {
     /** Possibly a frame of the broker protocol. */
     FRAME,
     HTTP;
@@ -14,7 +14,7 @@ enum FirstBytes {
     private static final Set<String> HTTP_STARTS =
             Set.of("GET ", "POST", "PUT ", "HEAD", "DELE", "OPTI", "PATC", "CONN", "TRAC", "PRI ");
 
-    static FirstBytes of(byte[] bytes) {
+    public static FirstBytes of(byte[] bytes) {
         return HTTP_STARTS.contains(new String(bytes, 0, COUNT, StandardCharsets.US_ASCII))
                 ? HTTP
                 : FRAME;

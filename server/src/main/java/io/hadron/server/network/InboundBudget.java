@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Small frames have a separate reserve: while producers fill the memory, clients can still connect,
  * settle and send heartbeats. Any thread.
  */
-final class InboundBudget {
+public final class InboundBudget {
     /** Largest frame that may use the reserve. */
     static final int SMALL_BYTES = 4096;
 
@@ -81,7 +81,7 @@ final class InboundBudget {
     }
 
     /** The memory of one connection. Reserve on its event loop only; release on any thread. */
-    final class Account {
+    public final class Account {
         private final long accountLimit;
         private final AtomicLong held = new AtomicLong();
         private long wanted;
@@ -94,7 +94,7 @@ final class InboundBudget {
         /**
          * Reserves bytes if they are free now. An empty account accepts one frame above its limit.
          */
-        boolean tryReserve(long bytes) {
+        public boolean tryReserve(long bytes) {
             if ((full && bytes > SMALL_BYTES) || !hasRoom(bytes) || !take(bytes)) {
                 return false;
             }
@@ -106,7 +106,7 @@ final class InboundBudget {
          * Queues for bytes. The action runs once they are reserved, on the thread that released
          * memory.
          */
-        void await(long bytes, Runnable action) {
+        public void await(long bytes, Runnable action) {
             synchronized (InboundBudget.this) {
                 wanted = bytes;
                 granted = action;
@@ -119,7 +119,7 @@ final class InboundBudget {
         /**
          * Leaves the queue. Returns whether the account was queued: then no bytes were reserved.
          */
-        boolean leave() {
+        public boolean leave() {
             synchronized (InboundBudget.this) {
                 if (!line.remove(this)) {
                     return false;
@@ -131,7 +131,7 @@ final class InboundBudget {
             return true;
         }
 
-        void release(long bytes) {
+        public void release(long bytes) {
             held.addAndGet(-bytes);
             used.addAndGet(-bytes);
             if (waiting > 0) {

@@ -81,12 +81,21 @@ public final class NetworkContext {
     /** Registers a connection. Returns the number of connections above the limit. */
     int register(Connection connection) {
         connections.add(connection);
+        return enter();
+    }
+
+    /** Counts a connection of any port. Returns the number of connections above the limit. */
+    int enter() {
         return Math.max(0, count.incrementAndGet() - limit.connections());
+    }
+
+    void leave() {
+        count.decrementAndGet();
     }
 
     void unregister(Connection connection) {
         if (connections.remove(connection)) {
-            count.decrementAndGet();
+            leave();
         }
     }
 

@@ -22,12 +22,12 @@ public final class NetworkServer implements AutoCloseable {
     private static final long CLOSE_WAIT_MS = 3000;
 
     private final NetworkContext context;
-    private final EventLoopGroup loops;
+    private final SocketSetup setup;
     private final Channel listening;
 
-    private NetworkServer(NetworkContext context, EventLoopGroup loops, Channel listening) {
+    private NetworkServer(NetworkContext context, SocketSetup setup, Channel listening) {
         this.context = context;
-        this.loops = loops;
+        this.setup = setup;
         this.listening = listening;
     }
 
@@ -54,7 +54,7 @@ public final class NetworkServer implements AutoCloseable {
                         context.network().receiveBuffer().toInt(),
                         new WriteBufferWaterMark(Limits.LOW_WATER_BYTES, Limits.LOW_WATER_BYTES));
         Channel listening = ports.openBroker(setup, initializer(context, tls));
-        NetworkServer server = new NetworkServer(context, loops, listening);
+        NetworkServer server = new NetworkServer(context, setup, listening);
         var _ =
                 loops.next()
                         .scheduleWithFixedDelay(
@@ -80,6 +80,11 @@ public final class NetworkServer implements AutoCloseable {
     private void tellWhy() {
         Failure trouble = context.handler().trouble();
         context.eachConnection(connection -> connection.tellWhy(trouble));
+    }
+
+    /** Opens the port for Kafka's clients on the same event loops. Close it before this server. */
+    public KafkaPort openKafka(NodePorts ports, PooledBuffers buffers) throws IOException {
+        return new KafkaPort(ports, setup, context, buffers);
     }
 
     /** The bound port. */
@@ -113,6 +118,8 @@ public final class NetworkServer implements AutoCloseable {
             long left = deadline - System.nanoTime();
             connection.closeFuture().awaitUninterruptibly(left, TimeUnit.NANOSECONDS);
         }
-        loops.shutdownGracefully(0, CLOSE_WAIT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+        setup.loops()
+                .shutdownGracefully(0, CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)
+                .awaitUninterruptibly();
     }
 }

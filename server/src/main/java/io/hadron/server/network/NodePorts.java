@@ -92,6 +92,17 @@ public final class NodePorts {
         return bind(port, address, address.getHostString(), "listen.port");
     }
 
+    /** Opens the port for Kafka's clients. */
+    Channel openKafka(SocketSetup setup, ChannelHandler connections) throws IOException {
+        // A producer without acks may end its stream long before the node has read it.
+        ServerBootstrap port =
+                server(setup, connections)
+                        .option(ChannelOption.SO_BACKLOG, CLIENT_BACKLOG)
+                        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        String host = config.listen().host();
+        return bind(port, new InetSocketAddress(host, config.kafka().port()), host, "kafka.port");
+    }
+
     /** Opens the broker port with blocking sockets, for the time before the node can serve. */
     public ServerSocket openBrokerEarly() throws IOException {
         ServerSocket port = new ServerSocket();

@@ -51,9 +51,7 @@ public final class PooledBuffers implements BufferPool {
 
     @Override
     public Payload allocate(int bytes) {
-        if (allowance.addAndGet(-bytes) < 0) {
-            renewAllowance(bytes);
-        }
+        checkRoom(bytes);
         return new NettyPayload(allocator.directBuffer(bytes, bytes).writerIndex(bytes));
     }
 
@@ -69,6 +67,12 @@ public final class PooledBuffers implements BufferPool {
 
     ByteBufAllocator allocator() {
         return allocator;
+    }
+
+    void checkRoom(int bytes) {
+        if (allowance.addAndGet(-bytes) < 0) {
+            renewAllowance(bytes);
+        }
     }
 
     private void renewAllowance(int bytes) {

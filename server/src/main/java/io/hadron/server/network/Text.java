@@ -6,7 +6,7 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares text of clients for logs and listings. */
-final class Text {
+public final class Text {
     private Text() {}
 
     /** An address as host:port. */
@@ -17,7 +17,7 @@ final class Text {
     }
 
     /** Escapes all characters that could forge a log line. */
-    static String escape(String text, int maxCharacters) {
+    public static String escape(String text, int maxCharacters) {
         StringBuilder out = new StringBuilder(Math.min(text.length(), maxCharacters) + 8);
         int end = Math.min(text.length(), maxCharacters);
         for (int i = 0; i < end; i++) {

@@ -29,6 +29,7 @@ import io.hadron.server.request.Dispatcher;
 import io.hadron.storage.Store;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,7 @@ public final class HadronNode implements AutoCloseable {
     private volatile Supplier<Readiness> readiness = () -> Readiness.waitingFor("start");
     private @Nullable NetworkServer network;
     private @Nullable AdminServer admin;
+    private @Nullable KafkaStart kafka;
 
     private HadronNode(ServerConfig config, String version, CallOff callOff) {
         this.config = config;
@@ -106,6 +108,7 @@ public final class HadronNode implements AutoCloseable {
         ServingWatch watch = startController(identity, store, groups);
         Api api = prepareDoor(identity, groups, watch);
         GatedHandler gate = openBrokerPort(identity, storage, groups, api);
+        openKafkaPort(identity, storage.buffers(), api, watch);
         NettyPeerNetwork peers = openPeerPort(storage, groups);
         long session = register(identity, store, groups, peers);
         joinOtherNodes(store, session, groups, peers);
@@ -234,6 +237,21 @@ public final class HadronNode implements AutoCloseable {
         return gate;
     }
 
+    private void openKafkaPort(
+            NodeIdentity identity, PooledBuffers buffers, Api api, ServingWatch watch)
+            throws NodeStartException {
+        if (config.kafka().enabled()) {
+            var host = new NodeKafkaHost(config, identity, api, watch, buffers, metrics);
+            var factory = KafkaStart.findFactory();
+            kafka =
+                    openPort(
+                            () ->
+                                    new KafkaStart(
+                                            host, factory, network().openKafka(ports, buffers)),
+                            "kafka.port (--kafka-port)");
+        }
+    }
+
     /** Opens the port for other nodes. Returns null without a cluster secret. */
     private @Nullable NettyPeerNetwork openPeerPort(NodeStorage storage, HostedGroups groups)
             throws NodeStartException {
@@ -264,7 +282,7 @@ public final class HadronNode implements AutoCloseable {
         identity.established();
         return new Registration(
                         config, founding, controller.controller(), groups.director(), callOff)
-                .register(store.identity(), port(), peers == null ? -1 : peers.port());
+                .register(store.identity(), port(), peers == null ? -1 : peers.port(), kafkaPort());
     }
 
     private void joinOtherNodes(
@@ -294,6 +312,9 @@ public final class HadronNode implements AutoCloseable {
     private void serve(GatedHandler gate) {
         partitions.all().forEach(space::tell);
         gate.open();
+        if (kafka != null) {
+            kafka.serve();
+        }
     }
 
     private void startHousekeeping(NodeStorage storage) {
@@ -351,6 +372,10 @@ public final class HadronNode implements AutoCloseable {
 
     // ------------------------------------------------------------------ parts
 
+    private NetworkServer network() {
+        return Objects.requireNonNull(network, "not listening");
+    }
+
     private void waitsFor(String what) {
         Readiness now = Readiness.waitingFor(what);
         readiness = () -> now;
@@ -377,11 +402,12 @@ public final class HadronNode implements AutoCloseable {
 
     /** The bound broker port. */
     public int port() {
-        NetworkServer started = network;
-        if (started == null) {
-            throw new IllegalStateException("not listening");
-        }
-        return started.port();
+        return network().port();
+    }
+
+    /** The bound port for Kafka's clients, or -1 if there is none. */
+    public int kafkaPort() {
+        return kafka == null ? -1 : kafka.port();
     }
 
     /** The bound admin port, or -1 if there is none. */

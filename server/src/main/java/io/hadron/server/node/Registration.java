@@ -17,7 +17,10 @@ import io.hadron.core.model.SecurityMode;
 import io.hadron.raft.ClusterController;
 import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.gateway.KafkaHost;
 import io.hadron.storage.StoreIdentity;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -68,8 +71,9 @@ final class Registration {
      * its groups.
      *
      * @param peerPort -1 if there is none
+     * @param kafkaPort -1 if there is none
      */
-    long register(StoreIdentity store, int port, int peerPort)
+    long register(StoreIdentity store, int port, int peerPort, int kafkaPort)
             throws NodeStartException, InterruptedException {
         NodeId self = new NodeId(store.nodeId());
         NodeProfile profile =
@@ -87,7 +91,7 @@ final class Registration {
                 new NodeStarted(
                         store.clusterId(),
                         self,
-                        profile,
+                        withKafkaAddress(profile, kafkaPort),
                         store.storeId(),
                         session,
                         store.incarnation(),
@@ -111,6 +115,17 @@ final class Registration {
         }
         warnOfLosses(command);
         return session;
+    }
+
+    private NodeProfile withKafkaAddress(NodeProfile profile, int port) {
+        Map<String, String> properties = new TreeMap<>(profile.properties());
+        properties.remove(KafkaHost.ADDRESS_PROPERTY);
+        if (port >= 0) {
+            properties.put(
+                    KafkaHost.ADDRESS_PROPERTY,
+                    config.kafka().addressForClients(config.listen(), port).toString());
+        }
+        return profile.withProperties(properties);
     }
 
     private void reportMode(NodeId self, long session)

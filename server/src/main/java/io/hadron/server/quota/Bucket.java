@@ -57,6 +57,12 @@ final class Bucket {
         return -balance() > (double) seconds * rate;
     }
 
+    /** Returns the time until the debt is paid. */
+    synchronized long debtMs() {
+        long debt = -balance();
+        return debt <= 0 ? 0 : (long) Math.ceil(debt * 1000.0 / rate);
+    }
+
     synchronized boolean isFull() {
         return balance() >= rate;
     }

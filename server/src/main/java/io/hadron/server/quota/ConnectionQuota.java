@@ -25,6 +25,7 @@ public final class ConnectionQuota {
     final Quotas quotas;
     final Publishes publishes = new Publishes(this);
     final AtomicLong heldBytes = new AtomicLong();
+    volatile boolean delaysAnswers = true;
     private final Ticker.Waiter waiter = this::tick;
     private final AtomicInteger waitingGates = new AtomicInteger();
     private final AtomicBoolean publishWaited = new AtomicBoolean();
@@ -85,6 +86,23 @@ public final class ConnectionQuota {
     public long publishRate() {
         Account account = publishing();
         return account == null ? 0 : account.publish.rate();
+    }
+
+    /** For a protocol that tells its clients of a debt, and delays their next request instead. */
+    public void answerAtOnce() {
+        delaysAnswers = false;
+    }
+
+    /** Returns the time until the caller's publishes are paid for. */
+    public long publishDebtMs() {
+        Account account = publishing();
+        return account == null ? 0 : account.publish.debtMs();
+    }
+
+    /** Returns the time until the caller's reads are paid for. */
+    public long consumeDebtMs() {
+        Account account = consuming();
+        return account == null ? 0 : account.consume.debtMs();
     }
 
     /** The listener hears of a changed quota, and regularly of delays. It must not block. */

@@ -40,6 +40,9 @@ final class Publishes {
     /** Charges a request, and returns a reply that waits until the charge is paid. */
     <A> Reply<A> pace(Account account, long bytes, Reply<A> reply) {
         Charge charge = charge(account, bytes, false);
+        if (!connection.delaysAnswers) {
+            return reply;
+        }
         long latest = connection.quotas.nanos.getAsLong() + LONGEST_DELAY_NANOS;
         return new Reply<>() {
             @Override

@@ -1,0 +1,53 @@
+package io.hadron.server.node;
+
+import io.hadron.server.gateway.KafkaGateway;
+import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.network.KafkaPort;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the Kafka listener in two steps. The port opens before the node registers its address, and
+ * serves when the node does.
+ */
+final class KafkaStart implements AutoCloseable {
+    private final KafkaHost host;
+    private final KafkaGateway.Factory factory;
+    private final KafkaPort port;
+    private final int boundPort;
+    private @Nullable KafkaGateway gateway;
+
+    KafkaStart(KafkaHost host, KafkaGateway.Factory factory, KafkaPort port) {
+        this.host = host;
+        this.factory = factory;
+        this.port = port;
+        this.boundPort = port.port();
+    }
+
+    static KafkaGateway.Factory findFactory() throws NodeStartException {
+        return ServiceLoader.load(KafkaGateway.Factory.class, KafkaGateway.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() ->
+                        new NodeStartException(
+                                "kafka.enabled is true, and this program has no Kafka listener",
+                                "Add hadron-kafka-gateway to the class path, or set kafka.enabled: false."));
+    }
+
+    int port() {
+        return boundPort;
+    }
+
+    void serve() {
+        KafkaGateway started = factory.start(host);
+        gateway = started;
+        port.serve(started::accept);
+    }
+
+    @Override
+    public void close() {
+        port.close();
+        if (gateway != null) {
+            gateway.close();
+        }
+    }
+}
