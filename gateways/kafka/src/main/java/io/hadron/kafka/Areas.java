@@ -1,0 +1,17 @@
+package io.hadron.kafka;
+
+import io.hadron.kafka.api.Area;
+import io.hadron.server.gateway.KafkaHost;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the areas of one node, and hands each the others that it needs. */
+final class Areas {
+    private Areas() {}
+
+    /** The areas start in this order, and close in reverse order. */
+    static List<Area> of(KafkaHost host) {
+        List<Area> areas = new ArrayList<>();
+        return areas;
+    }
+}

@@ -1,0 +1,272 @@
+package io.hadron.kafka.auth;
+
+import com.google.protobuf.ByteString;
+import io.hadron.control.session.Caller;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
+import io.hadron.core.model.SecurityMode;
+import io.hadron.kafka.api.Exchange;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.AuthenticateRequest;
+import io.hadron.proto.wire.CallerInfo;
+import io.hadron.proto.wire.Failure;
+import io.hadron.server.api.AccessOperations;
+import io.hadron.server.api.Admission;
+import io.hadron.server.api.Admissions;
+import io.hadron.server.api.ApiConnection;
+import io.hadron.server.api.Input;
+import io.hadron.server.auth.Credentials;
+import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.network.ClientSocket;
+import io.hadron.server.network.Text;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.SaslAuthenticateRequest;
+import org.apache.kafka.common.requests.SaslAuthenticateResponse;
+import org.apache.kafka.common.requests.SaslHandshakeRequest;
+import org.apache.kafka.common.requests.SaslHandshakeResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads one connection to the door: with SASL, or without credentials where the security mode
+ * allows that. A later handshake renews the token. One event loop, except {@link #door} and {@link
+ * #name}.
+ */
+public final class Login {
+    /** The step's name in the audit trail. */
+    private static final String METHOD = "KAFKA_LOGIN";
+
+    private enum Stage {
+        NEW,
+        AWAITS_TOKEN,
+        /** After SaslHandshake v0, the token comes without a header. */
+        AWAITS_BARE_TOKEN,
+        CHECKING,
+        COMPLETE,
+        CLOSED
+    }
+
+    private final Admissions admissions;
+    private final boolean required;
+    private final ClientSocket socket;
+    private final Link link;
+    private Stage stage = Stage.NEW;
+    private @Nullable Mechanism mechanism;
+    private boolean bare;
+    private volatile String name = "";
+    private volatile @Nullable ApiConnection door;
+
+    public Login(KafkaHost host, ClientSocket socket, Link link) {
+        this.admissions = host.api().admissions();
+        this.required = host.config().security().mode() == SecurityMode.REQUIRED;
+        this.socket = socket;
+        this.link = link;
+    }
+
+    /** Whether a stranger may send the request. */
+    public static boolean precedes(ApiKeys key) {
+        return key == ApiKeys.API_VERSIONS
+                || key == ApiKeys.SASL_HANDSHAKE
+                || key == ApiKeys.SASL_AUTHENTICATE;
+    }
+
+    public ApiConnection door() {
+        return Objects.requireNonNull(door, "the client has not logged in");
+    }
+
+    /** The first client id of the connection, escaped for logs. */
+    public String name() {
+        return name;
+    }
+
+    public void noteName(String clientId) {
+        if (name.isEmpty() && !clientId.isEmpty()) {
+            name = Text.escape(clientId, 100);
+        }
+    }
+
+    public boolean expectsBareToken() {
+        return stage == Stage.AWAITS_BARE_TOKEN;
+    }
+
+    public boolean isOwed() {
+        return required && door == null;
+    }
+
+    /**
+     * Called before each request that needs the door. Tries to admit a client that has skipped
+     * SASL. After false, the link is woken or closed.
+     */
+    public boolean isComplete() {
+        if (stage == Stage.NEW) {
+            admit(
+                    ByteString.EMPTY,
+                    _ -> link.wake(),
+                    failure ->
+                            link.closeAfterAnswers(
+                                    isFinal(failure)
+                                            ? "this cluster requires a token: use SASL with PLAIN or OAUTHBEARER"
+                                            : failure.getMessage()));
+        } else if (stage == Stage.AWAITS_TOKEN) {
+            link.closeAfterAnswers("the client sent another request in place of SaslAuthenticate");
+        }
+        return stage == Stage.COMPLETE;
+    }
+
+    public void handshake(Exchange<SaslHandshakeRequest> exchange) {
+        String asked = exchange.request().data().mechanism();
+        boolean renews =
+                stage == Stage.COMPLETE
+                        && mechanism != null
+                        && mechanism.name().equals(asked)
+                        && exchange.version() > 0;
+        var answer = new SaslHandshakeResponseData().setMechanisms(Mechanism.NAMES);
+        if (stage != Stage.NEW && !renews) {
+            outOfTurn(exchange);
+        } else if (Mechanism.NAMES.contains(asked)) {
+            mechanism = Mechanism.valueOf(asked);
+            bare = exchange.version() == 0;
+            stage = bare ? Stage.AWAITS_BARE_TOKEN : Stage.AWAITS_TOKEN;
+            exchange.answer(new SaslHandshakeResponse(answer));
+        } else {
+            exchange.answer(
+                    new SaslHandshakeResponse(
+                            answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())));
+            link.closeAfterAnswers("the SASL mechanisms are PLAIN and OAUTHBEARER, not " + asked);
+        }
+    }
+
+    private void outOfTurn(Exchange<?> exchange) {
+        exchange.fail(Errors.ILLEGAL_SASL_STATE);
+        if (stage != Stage.COMPLETE) {
+            link.closeAfterAnswers(exchange.header().apiKey().name + " came out of turn");
+        }
+    }
+
+    public void authenticate(Exchange<SaslAuthenticateRequest> exchange) {
+        if (mechanism == null || (stage != Stage.AWAITS_TOKEN && !expectsBareToken())) {
+            outOfTurn(exchange);
+            return;
+        }
+        String token = mechanism.tokenIn(exchange.request().data().authBytes());
+        if (token == null) {
+            reject(exchange, "the message of SASL " + mechanism + " is malformed");
+        } else if (door == null) {
+            admit(
+                    ByteString.copyFromUtf8(token),
+                    ms -> confirm(exchange, ms),
+                    failure -> refuse(exchange, failure));
+        } else {
+            renew(exchange, ByteString.copyFromUtf8(token));
+        }
+    }
+
+    private void admit(ByteString token, LongConsumer admitted, Consumer<Failure> denied) {
+        stage = Stage.CHECKING;
+        Caller stranger =
+                new Caller(socket.id(), name.isEmpty() ? "kafka" : name, socket.address());
+        var _ =
+                admissions
+                        .admit(stranger, METHOD, Credentials.token(token), this::disconnect)
+                        .exceptionally(defect ->
+                                new Admission.Denied(
+                                        Failures.of(
+                                                ErrorCode.INTERNAL,
+                                                "the login met a defect: " + defect)))
+                        .thenAccept(admission ->
+                                link.onLoop(() -> {
+                                    switch (admission) {
+                                        case Admission.Admitted(
+                                                        ApiConnection connection,
+                                                        long expiresInMs) -> {
+                                            enter(connection);
+                                            admitted.accept(expiresInMs);
+                                        }
+                                        case Admission.Denied(Failure failure) ->
+                                                denied.accept(failure);
+                                    }
+                                }));
+    }
+
+    private void enter(ApiConnection connection) {
+        if (stage == Stage.CLOSED) {
+            connection.close();
+            return;
+        }
+        if (door == null && socket.isPlain()) {
+            admissions.notePlain(connection.caller(), METHOD);
+        }
+        door = connection;
+        stage = Stage.COMPLETE;
+    }
+
+    private void renew(Exchange<?> exchange, ByteString token) {
+        stage = Stage.CHECKING;
+        Reply<CallerInfo> reply =
+                Reply.of(
+                        caller ->
+                                link.onLoop(() -> {
+                                    enter(door());
+                                    confirm(exchange, caller.getExpiresInMs());
+                                }),
+                        failure -> link.onLoop(() -> refuse(exchange, failure)));
+        door().call(
+                        AccessOperations.AUTHENTICATE,
+                        Input.of(AuthenticateRequest.newBuilder().setToken(token).build()),
+                        reply);
+    }
+
+    private static void confirm(Exchange<?> exchange, long expiresInMs) {
+        // Clients convert the time to 32 bits or to nanoseconds.
+        long lifetimeMs = Math.min(expiresInMs, Integer.MAX_VALUE);
+        exchange.answer(
+                new SaslAuthenticateResponse(
+                        new SaslAuthenticateResponseData().setSessionLifetimeMs(lifetimeMs)));
+    }
+
+    /** Clients give up after an error of SASL, but connect again after a close. */
+    private void refuse(Exchange<?> exchange, Failure failure) {
+        if (isFinal(failure)) {
+            reject(
+                    exchange,
+                    failure.getMessage()
+                            + ". "
+                            + (mechanism == Mechanism.PLAIN
+                                    ? "The password must be a token: hadron token create makes one."
+                                    : failure.getAdvice()));
+        } else {
+            exchange.closeConnection(failure.getMessage());
+        }
+    }
+
+    private boolean isFinal(Failure failure) {
+        return required && failure.getCode() == ErrorCode.UNAUTHORIZED.number();
+    }
+
+    private void reject(Exchange<?> exchange, String cause) {
+        if (bare) {
+            exchange.answerNothing();
+        } else {
+            exchange.fail(
+                    Errors.SASL_AUTHENTICATION_FAILED.exception("Authentication failed: " + cause));
+        }
+        link.closeAfterAnswers(cause);
+    }
+
+    private void disconnect(Failure reason) {
+        link.onLoop(() -> link.abort(reason.getMessage()));
+    }
+
+    public void close() {
+        stage = Stage.CLOSED;
+        ApiConnection open = door;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.hadron.kafka.auth;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The offered SASL mechanisms. Each carries one token, which alone names the caller. */
+enum Mechanism {
+    /** RFC 4616. The password is the token, and the user is any text. */
+    PLAIN,
+    /** RFC 7628. Extensions are ignored. */
+    OAUTHBEARER;
+
+    static final List<String> NAMES = Stream.of(values()).map(Mechanism::name).toList();
+
+    private static final Pattern BEARER =
+            Pattern.compile("\\x01auth=(?i:bearer) ++([^\\x01]++)\\x01");
+
+    /** Returns the token in the client's message, or null if the message is malformed. */
+    @Nullable String tokenIn(byte[] message) {
+        String text = new String(message, StandardCharsets.UTF_8);
+        return switch (this) {
+            case PLAIN -> password(text);
+            case OAUTHBEARER -> bearer(text);
+        };
+    }
+
+    private static @Nullable String password(String text) {
+        String[] parts = text.split("\0", 4);
+        if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
+            return null;
+        }
+        boolean actsAsItself = parts[0].isEmpty() || parts[0].equals(parts[1]);
+        return actsAsItself ? parts[2] : null;
+    }
+
+    private static @Nullable String bearer(String text) {
+        Matcher token = BEARER.matcher(text);
+        return text.startsWith("n,") && text.endsWith("\1\1") && token.find()
+                ? token.group(1)
+                : null;
+    }
+}

@@ -1,0 +1,50 @@
+package io.hadron.kafka.net;
+
+import io.hadron.server.metrics.BrokerMetrics;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Counts requests by their key and by one error of their answer. Any thread. */
+final class RequestMeters {
+    private record Labels(ApiKeys key, Errors error) {}
+
+    private final BrokerMetrics metrics;
+    private final Map<Labels, LongAdder> counts = new ConcurrentHashMap<>();
+
+    RequestMeters(BrokerMetrics metrics) {
+        this.metrics = metrics;
+        counter(ApiKeys.API_VERSIONS, Errors.NONE).add(0);
+    }
+
+    void count(ApiKeys key, @Nullable AbstractResponse response) {
+        counter(key, response == null ? Errors.NONE : errorOf(response)).increment();
+    }
+
+    private static Errors errorOf(AbstractResponse response) {
+        for (Errors error : response.errorCounts().keySet()) {
+            if (error != Errors.NONE) {
+                return error;
+            }
+        }
+        return Errors.NONE;
+    }
+
+    private LongAdder counter(ApiKeys key, Errors error) {
+        return counts.computeIfAbsent(new Labels(key, error), this::register);
+    }
+
+    private LongAdder register(Labels labels) {
+        return metrics.adder(
+                "hadron.kafka.requests",
+                "Requests of Kafka's clients, by one error of the answer",
+                "api",
+                labels.key.name,
+                "error",
+                labels.error.name());
+    }
+}
