@@ -1,6 +1,6 @@
 package io.hadron.ddl;
 
-import static io.hadron.ddl.ValueRule.NAME;
+import static io.hadron.ddl.ValueRule.STREAM;
 import static io.hadron.ddl.ValueRule.TEXT;
 import static io.hadron.ddl.ValueRule.duration;
 import static io.hadron.ddl.ValueRule.number;
@@ -106,12 +106,12 @@ public final class BuiltInTypes {
                             "changes",
                             LOCAL,
                             List.of(
-                                    required("stream", NAME),
+                                    required("stream", STREAM),
                                     required("id", TEXT),
                                     required("revision", TEXT),
                                     optional("format", word("number", "text", "time", "version")),
                                     optional("changed", TEXT))),
-                    source("stream", JOBS, List.of(required("stream", NAME))),
+                    source("stream", JOBS, List.of(required("stream", STREAM))),
                     sink("webhook", HTTP_PATH, optional("contentType", TEXT)),
                     sink(
                             "s3",

@@ -37,11 +37,11 @@ final class GroupFields {
      */
     static Optional<GroupSpec> read(FieldReader spec) {
         spec.require("stream");
-        Optional<ObjectName> stream = spec.parsed("stream", ObjectName::plain);
+        Optional<ObjectName> stream = spec.parsed("stream", ObjectName::ofStream);
         Ordering ordering = spec.word("ordering", Ordering::of, ORDERINGS).orElse(Ordering.NONE);
         OnFailure onFailure = onFailure(spec, ordering);
         DeliveryPolicy delivery = delivery(spec, ordering);
-        Optional<ObjectName> deadLetter = spec.parsed("deadLetter", ObjectName::plain);
+        Optional<ObjectName> deadLetter = spec.parsed("deadLetter", ObjectName::ofStream);
         StartPosition start =
                 spec.parsed("start", StartPosition::parse).orElse(new StartPosition.First());
         OpenTransactions open = openTransactions(spec);

@@ -24,7 +24,7 @@ final class PipelineFields {
      */
     static Optional<PipelineSpec> read(FieldReader spec, NamespaceName namespace) {
         spec.require("input");
-        Optional<ObjectName> input = spec.parsed("input", ObjectName::plain);
+        Optional<ObjectName> input = spec.parsed("input", ObjectName::ofStream);
         List<String> triggers = spec.values("triggers", PipelineFields::trigger);
         int maxParallel =
                 spec.integer("maxParallel", 1, PipelineSpec.MAX_PARALLEL)
@@ -36,7 +36,7 @@ final class PipelineFields {
         int history =
                 spec.integer("history", 0, PipelineSpec.MAX_HISTORY)
                         .orElse(PipelineSpec.DEFAULT_HISTORY);
-        Optional<ObjectName> deadLetter = spec.parsed("deadLetter", ObjectName::plain);
+        Optional<ObjectName> deadLetter = spec.parsed("deadLetter", ObjectName::ofStream);
         if (deadLetter.isPresent() && deadLetter.equals(input)) {
             spec.problem(
                     "deadLetter", "names the input: the pipeline would run its own dead letters");
@@ -88,7 +88,7 @@ final class PipelineFields {
         fields.require("name");
         fields.require("stream");
         Optional<String> name = fields.parsed("name", StageSpec::checkName);
-        Optional<ObjectName> stream = fields.parsed("stream", ObjectName::plain);
+        Optional<ObjectName> stream = fields.parsed("stream", ObjectName::ofStream);
         NamespaceName namespace = fields.parsed("namespace", NamespaceName::new).orElse(own);
         if (fields.has("namespace") && namespace.equals(NamespaceName.SYSTEM)) {
             fields.problem("namespace", namespace + " belongs to the broker");

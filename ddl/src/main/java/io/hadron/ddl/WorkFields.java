@@ -47,7 +47,7 @@ final class WorkFields {
         BuiltIn sink = type("sink");
         fields.optional("stage", ValueRule::stage);
         BuiltIn run = type("run");
-        fields.optional("input", ValueRule.NAME);
+        fields.optional("input", ValueRule.STREAM);
         fields.optional("ordering", ValueRule.word("none", "key"));
         fields.optional("reset", ValueRule::reset);
         common();
@@ -90,7 +90,7 @@ final class WorkFields {
     }
 
     private void common() {
-        fields.optional("output", ValueRule.NAME);
+        fields.optional("output", ValueRule.STREAM);
         fields.optional("account", ValueRule.NAME);
         fields.optional("parallel", ValueRule.number(1, MAX_PARALLEL));
         fields.optional("rate", ValueRule::rate);

@@ -131,8 +131,7 @@ public final class ObjectNames {
         if (!namespace.equals(NamespaceName.SYSTEM.value())) {
             check("namespace", namespace, Names.namespaceProblem(namespace));
         }
-        if (!Owned.isOwned(name)) {
-            check("name", name, Names.objectProblem(name));
+        if (!Owned.isOwned(name)) { check("name", name, kind.equals("Stream") ? Names.streamProblem(name) : Names.objectProblem(name));
         }
         return new ObjectRef(kind, namespace, name);
     }
@@ -143,7 +142,7 @@ public final class ObjectNames {
             throw OperationFailure.usage(
                     what + " " + Names.quoted(value) + ": " + problem,
                     "namespaces: 1-63 of a-z 0-9 -, no hyphen at an end; other names: 1-100 of"
-                            + " a-z A-Z 0-9 - _ .");
+                            + " a-z A-Z 0-9 - _ . (streams: 1-249)");
         }
     }
 }

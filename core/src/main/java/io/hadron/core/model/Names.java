@@ -10,6 +10,9 @@ public final class Names {
     /** Longest name of a namespace, a node or a branch, in characters. */
     public static final int MAX_SHORT = 63;
 
+    /** Longest name of a stream, in characters. Kafka's topics have the same limit. */
+    public static final int MAX_STREAM = 249;
+
     /** Longest name of any other object, in characters. */
     public static final int MAX_LONG = 100;
 
@@ -34,12 +37,13 @@ public final class Names {
                 : null;
     }
 
-    /**
-     * Returns the error in the name of a stream, consumer group or pipeline, or null if the name is
-     * valid.
-     */
-    public static @Nullable String objectProblem(String name) {
-        String length = lengthProblem(name, MAX_LONG);
+    /** Returns the error in the name of a stream, or null if the name is valid. */
+public static @Nullable String streamProblem(String name) { return problem(name, MAX_STREAM); }
+
+/** Returns the error in the name of any other object, or null if the name is valid. */
+public static @Nullable String objectProblem(String name) { return problem(name, MAX_LONG); }
+
+private static @Nullable String problem(String name, int max) { String length = lengthProblem(name, max);
         if (length != null) {
             return length;
         }

@@ -26,8 +26,7 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
             name = ObjectName.plain(name).value();
         } else {
             namespace = new NamespaceName(namespace).value();
-            boolean ownable = kind == Kind.STREAM || kind == Kind.GROUP;
-            name = (ownable ? new ObjectName(name) : ObjectName.plain(name)).value();
+            boolean wide = kind == Kind.STREAM || (kind == Kind.GROUP && Owned.isOwned(name)); name = (wide ? new ObjectName(name) : ObjectName.plain(name)).value();
         }
     }
 

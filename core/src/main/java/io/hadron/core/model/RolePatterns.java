@@ -19,7 +19,7 @@ public final class RolePatterns {
     }
 
     static String object(String pattern) {
-        refuse(pattern, Names.objectProblem(example(pattern)));
+        refuse(pattern, Names.streamProblem(example(pattern)));
         return pattern;
     }
 

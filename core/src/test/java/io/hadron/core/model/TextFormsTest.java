@@ -154,7 +154,7 @@ class TextFormsTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new NamespaceName("a".repeat(64)));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ObjectName("a".repeat(10_000_000)))
-                .withMessageContaining("10000000 characters, 100 are allowed")
+                .withMessageContaining("10000000 characters, 249 are allowed")
                 .satisfies(e -> assertThat(e.getMessage().length()).isLessThan(200));
     }
 

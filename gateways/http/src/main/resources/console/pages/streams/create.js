@@ -25,11 +25,11 @@ export function CreateStream({ label, kind }) {
   });
   const flags = Object.entries(query)
     .map(([flag, value]) => value && (flag === 'compact' ? '--compact' : `--${flag}=${value}`));
-  const named = namespace && /^[\w.-]{1,100}$/.test(name);
+  const named = namespace && /^[\w.-]{1,249}$/.test(name);
   return html`
     <${Action} label=${label} kind=${kind} icon="plus" title="Create a stream" confirm="Create"
       needs=${[need('manage', named ? stream : '')]}
-      invalid=${named ? '' : 'A name has up to 100 letters, digits, dots, hyphens and underscores.'}
+      invalid=${named ? '' : 'A name has up to 249 letters, digits, dots, hyphens and underscores.'}
       request=${{ method: 'PUT', path: path`/streams/${namespace}/${name}`, query }}
       command=${['stream', 'create', stream, ...flags]}
       onOpen=${() => setForm({ namespace: chosen || 'default' })} onClose=${() => setForm({})}

@@ -11,6 +11,9 @@ import io.hadron.proto.ErrorCode;
 public record StreamName(String namespace, String name) {
     private static final String DEFAULT_NAMESPACE = "default";
 
+/** A namespace, a slash and the longest name of a stream. */
+private static final int MAX_LENGTH = 63 + 1 + 249;
+
     /**
      * Parses {@code namespace/name}, or {@code name} in the namespace {@code default}.
      *
@@ -25,11 +28,11 @@ public record StreamName(String namespace, String name) {
         if (parsed.namespace.isEmpty()
                 || parsed.name.isEmpty()
                 || parsed.name.indexOf('/') >= 0
-                || text.length() > 200) {
+                || text.length() > MAX_LENGTH) {
             throw Failures.of(
                     ErrorCode.INVALID_NAME,
                     "\""
-                            + (text.length() > 200 ? text.substring(0, 200) + "..." : text)
+                            + (text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text)
                             + "\" is"
                             + " not a name of the form namespace/name");
         }

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.machine;
 
+import io.hadron.core.cluster.planner.LongNames;
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -22,7 +23,7 @@ public final class AccessLevel {
     private AccessLevel() {}
 
     public static boolean isTooNew(MetadataView view, MetadataCommand command) {
-        if (isEarlyWork(view, command)) {
+        if (isEarlyWork(view, command) || (command instanceof MetadataCommand.ApplyChangeSet named && !LongNames.problems(view, named.changes()).isEmpty())) {
             return true;
         }
         return view.featureLevel() < FeatureLevel.ACCESS

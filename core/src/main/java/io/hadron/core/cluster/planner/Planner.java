@@ -62,7 +62,7 @@ public final class Planner {
                     "apply them in parts");
             return result();
         }
-        checkBase();
+        checkBase(); problems.addAll(LongNames.problems(state, changes));
         planObjects();
         planDeletes();
         new Relations(state, planned, assumed, problems).check();

@@ -180,7 +180,7 @@ class BadInputTest extends BadInputNode {
     @Test
     void namesThatBreakTheRules() throws Exception {
         for (String name :
-                List.of("../etc/passwd", "a\u0000b", "n\u0430me", "x".repeat(101), "..", "<b>")) {
+                List.of("../etc/passwd", "a\u0000b", "n\u0430me", "x".repeat(250), "..", "<b>")) {
             told(
                     ErrorCode.INVALID_DDL,
                     () ->
