@@ -28,12 +28,12 @@ final class FreshMetadata {
         return fresh(TIMEOUT_MS);
     }
 
-    /** Brings this node's metadata up to date, if that takes only a moment. */
-    void catchUp() throws InterruptedException {
+    /** Brings this node's metadata up to date, if that takes only a moment. Returns true if so. */
+ boolean catchUp() throws InterruptedException {
         try {
-            fresh(CATCH_UP_MS);
+            fresh(CATCH_UP_MS); return true;
         } catch (RequestFailure e) {
-            // The caller goes on with the metadata at hand.
+            return false;
         }
     }
 

@@ -1,0 +1,43 @@
+package io.hadron.kafka.topic;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeInfo;
+import io.hadron.core.model.NodeProfile;
+import io.hadron.server.config.HostPort;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.Node;
+
+/** The nodes as Kafka's brokers. A node is a broker while it is up and has a Kafka listener. */
+public final class Brokers {
+    private static final String ADDRESS = "kafkaAddress";
+
+    private Brokers() {}
+
+    public static List<Node> all(MetadataView view) {
+        return view.nodes().stream().flatMap(node -> Stream.ofNullable(find(view, node.id()))).toList();
+    }
+
+    /** Returns null if the node is down or has no listener. */
+    public static @Nullable Node find(MetadataView view, NodeId id) {
+        NodeInfo node = view.node(id);
+        String address = node == null ? null : node.properties().get(ADDRESS);
+        if (node == null || address == null || !node.isUp()) {
+            return null;
+        }
+        try {
+            HostPort at = HostPort.parse(ADDRESS, address);
+            return new Node(id.value(), at.host(), at.port(), rack(node));
+        } catch (IllegalArgumentException e) {
+            return null; // an operator can set the property to any text
+        }
+    }
+
+    /** Kafka's rack is the widest domain of failure, which is usually a zone. */
+    private static @Nullable String rack(NodeInfo node) {
+        String zone = node.profile().zone();
+        return zone.isEmpty() ? node.properties().get(NodeProfile.RACK) : zone;
+    }
+}

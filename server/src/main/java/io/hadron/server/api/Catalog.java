@@ -1,0 +1,42 @@
+package io.hadron.server.api;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.proto.wire.Failure;
+import io.hadron.server.api.access.Needs;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The metadata and a caller's rights on it, for a protocol that names its objects in its own way.
+ * The protocol must show only the objects that the caller may view. Thread-safe.
+ */
+public final class Catalog {
+    private final ApiConnection connection;
+
+    public Catalog(ApiConnection connection) {
+        this.connection = connection;
+    }
+
+    /** Returns this node's metadata, which may lack the latest changes. */
+    public MetadataView view() {
+        return connection.api.handlers.metadata.get();
+    }
+
+    /**
+     * Brings this node's metadata up to date. Blocks for at most a second.
+     *
+     * @return false if the cluster controller did not answer
+     */
+    public boolean catchUp() throws InterruptedException {
+        return connection.api.handlers.fresh.catchUp();
+    }
+
+    /** Checks needs without a record in the audit trail, as for the rows of a list. */
+    public boolean allows(Needs needs) {
+        return connection.checkpoint.guard().refusal(needs) == null;
+    }
+
+    /** Returns the failure for a request that must not run, or null. A refusal is audited. */
+    public @Nullable Failure refusal(String operation, Needs needs) {
+        return connection.checkpoint.refusal(operation, null, needs);
+    }
+}
