@@ -17,12 +17,15 @@ import java.util.List;
  * <p>Not thread-safe.
  */
 public final class BatchValidator {
+    private static final String DELIVER_AT = ReservedHeaders.DELIVER_AT;
+
     private final BatchCodec codec;
     private final BatchLimits limits;
     private final BatchOrigin origin;
     private final BatchView view = new BatchView();
     private final RecordInput input = new RecordInput();
     private int previousDelta;
+    private boolean delays;
 
     public BatchValidator(BatchCodec codec, BatchLimits limits, BatchOrigin origin) {
         this.codec = codec;
@@ -119,10 +122,10 @@ public final class BatchValidator {
                     BatchProblem.CODEC,
                     "codec " + (attributes & RecordBatchLayout.COMPRESSION_MASK));
         }
-        if (origin == BatchOrigin.CLIENT && view.isControl()) {
+        if (origin != BatchOrigin.LOG && view.isControl()) {
             throw problem(BatchProblem.CONTROL_REFUSED, "control bit");
         }
-        if (origin == BatchOrigin.CLIENT && view.isLogAppendTime()) {
+        if (origin != BatchOrigin.LOG && view.isLogAppendTime()) {
             throw problem(BatchProblem.ATTRIBUTES, "only brokers may set the log append time");
         }
         return compression;
@@ -196,11 +199,17 @@ public final class BatchValidator {
         int count = view.recordCount();
         long max = RecordBatchLayout.NO_TIMESTAMP;
         previousDelta = -1;
+        delays = false;
         for (int i = 0; i < count; i++) {
             max = Math.max(max, checkRecord(i));
         }
         if (!input.atEnd()) {
             throw problem(BatchProblem.RECORD_COUNT, "bytes follow record " + count);
+        }
+
+        if (origin == BatchOrigin.FOREIGN
+                && (view.maxTimestamp() != max || view.hasDelays() != delays)) {
+            correctHeader(max);
         }
         boolean fits = isThinned() ? view.maxTimestamp() >= max : view.maxTimestamp() == max;
         if (view.isLogAppendTime() ? view.maxTimestamp() < 0 : !fits) {
@@ -254,9 +263,30 @@ public final class BatchValidator {
             if (key < 0 || key > end - input.position()) {
                 throw corrupt(index, "header key of " + key + " bytes");
             }
-            input.skip(key);
+            if (origin == BatchOrigin.FOREIGN && key == DELIVER_AT.length()) {
+                delays |= readsDeliverAt();
+            } else {
+                input.skip(key);
+            }
             skipNullable(index, end, "header value");
         }
+    }
+
+    private boolean readsDeliverAt() {
+        boolean same = true;
+        for (int i = 0; i < DELIVER_AT.length(); i++) {
+            same &= input.readByte() == DELIVER_AT.charAt(i);
+        }
+        return same;
+    }
+
+    private void correctHeader(long maxTimestamp) {
+        int others = view.attributes() & ~RecordBatchLayout.DELAYS_FLAG;
+        int attributes = delays ? others | RecordBatchLayout.DELAYS_FLAG : others;
+        view.buffer()
+                .putShort(view.position() + RecordBatchLayout.ATTRIBUTES, (short) attributes)
+                .putLong(view.position() + RecordBatchLayout.MAX_TIMESTAMP, maxTimestamp);
+        BatchView.putCrc(view.buffer(), view.position(), view.end());
     }
 
     private void skipNullable(int index, long end, String what) {
