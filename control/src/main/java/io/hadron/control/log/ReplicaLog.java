@@ -14,6 +14,7 @@ import io.hadron.core.replication.ReplicationInput;
 import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.core.replication.ReplicationMachine;
 import io.hadron.core.replication.StopReason;
+import io.hadron.core.replication.TermIndex;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreOp;
 import java.nio.BufferUnderflowException;
@@ -327,6 +328,10 @@ public final class ReplicaLog {
      */
     public long controlOffsetsFrom(long offset) {
         return machine.terms().startsWithin(offset, machine.committedEnd());
+    }
+
+    public TermIndex terms() {
+        return machine.terms();
     }
 
     /** Last term and end of the durable log. */

@@ -100,7 +100,10 @@ final class PartitionTrims {
     private void trimAsLeader(long newLowMark) {
         if (partition.isServing()) {
             SortedMap<Long, Intent> open = partition.intents().open();
-            trimTo(open.isEmpty() ? newLowMark : Math.min(newLowMark, open.firstKey()));
+            long mark = open.isEmpty() ? newLowMark : Math.min(newLowMark, open.firstKey());
+            // A reader that has all records stands before these term starts, and must stay in
+            // range.
+            trimTo(partition.log().terms().beforeStarts(mark));
             partition.watchers().wake();
         }
     }

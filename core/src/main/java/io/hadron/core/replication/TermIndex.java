@@ -60,6 +60,15 @@ public record TermIndex(List<Start> starts) {
         return starts.stream().filter(s -> s.offset >= from && s.offset < end).count();
     }
 
+    /** Moves an end back over the term starts that lie directly before it. */
+    public long beforeStarts(long end) {
+        long at = end;
+        for (int i = floor(end - 1); i >= 0 && starts.get(i).offset == at - 1; i--) {
+            at--;
+        }
+        return at;
+    }
+
     /** Returns a copy with one more term. */
     public TermIndex with(long term, long offset) {
         var longer = new ArrayList<>(starts);
