@@ -76,7 +76,10 @@ final class TimeSearch {
             for (int next = 0; next < bytes.limit(); next += batch.sizeBytes()) {
                 batch.wrap(bytes, next);
                 if (!batch.isControl() && batch.maxTimestamp() >= timeMs) {
-                    return within(batch, at);
+                    long found = within(batch, at);
+                    if (found < batch.nextOffset()) {
+                        return found;
+                    }
                 }
                 at = batch.nextOffset();
             }
@@ -97,8 +100,12 @@ final class TimeSearch {
         return outcome instanceof ReadOutcome.Batches;
     }
 
+    /** Returns the batch's end if key compaction has removed the records that were young enough. */
     private long within(BatchView batch, long from) {
-        if (batch.recordCount() == 1 || batch.isLogAppendTime()) {
+        if (batch.recordCount() == 0) {
+            return batch.nextOffset();
+        }
+        if (batch.lastOffsetDelta() == 0 || batch.isLogAppendTime()) {
             return from;
         }
         try (BatchCodec codec = new BatchCodec()) {
@@ -109,7 +116,7 @@ final class TimeSearch {
                     return records.record().offset();
                 }
             }
-            return from;
+            return batch.nextOffset();
         } catch (BatchFormatException damaged) {
             // A reader of this batch gets the error.
             return from;

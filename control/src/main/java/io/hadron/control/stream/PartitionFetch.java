@@ -1,0 +1,244 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.partition.Intent;
+import io.hadron.proto.TransactionIds;
+import io.hadron.proto.wire.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the visible batches of one partition for a {@link SharedFetch}. Control batches, dropped
+ * batches and emptied batches are left out. Shard thread only, except {@link #answer}.
+ */
+final class PartitionFetch implements PartitionReader {
+    /** A tiny limit must not cost one read for each hidden batch. */
+    private static final int LEAST_READ = 4 << 10;
+
+    @FunctionalInterface
+    interface ReadEnd {
+        /**
+         * @param cut whether further batches are ready that did not fit
+         */
+        void ended(int usedBytes, boolean cut);
+    }
+
+    private final ShardFetch task;
+    private final StreamController partition;
+    private final KafkaOffsets offsets;
+    private final SharedFetch.Wanted wanted;
+    private final boolean committedOnly;
+    private final Reply<Fetched> reply;
+    private final List<StoredBatch> batches = new ArrayList<>();
+    private long term;
+    private long position;
+    private int bytes;
+    private boolean waits;
+    private @Nullable Failure failure;
+    private @Nullable Fetched fetched;
+
+    PartitionFetch(
+            ShardFetch task,
+            StreamController partition,
+            SharedFetch.Wanted wanted,
+            boolean committedOnly,
+            Reply<Fetched> reply) {
+        this.task = task;
+        this.partition = partition;
+        this.offsets = new KafkaOffsets(partition);
+        this.wanted = wanted;
+        this.committedOnly = committedOnly;
+        this.reply = reply;
+        this.position = wanted.offset();
+    }
+
+    /** Checks the term, then the offset. Returns false if the partition has failed. */
+    boolean open() {
+        term = partition.log().term();
+        boolean inRange = position >= offsets.start() && position <= partition.log().committedEnd();
+        return check(offsets.refusal(wanted.term()))
+                && check(inRange ? null : offsets.outOfRange(position));
+    }
+
+    /** Keeps the first failure. Returns true while there is none. */
+    private boolean check(@Nullable Failure problem) {
+        if (problem != null && failure == null) {
+            failure = problem;
+            task.partFailed();
+        }
+        return failure == null;
+    }
+
+    private boolean isInTerm() {
+        return check(
+                partition.isServing() && partition.log().term() == term
+                        ? null
+                        : partition.notServing());
+    }
+
+    /** Skips dropped batches and markers. Returns true if there is more to read, else waits. */
+    boolean seek() {
+        if (!isInTerm() || waits) {
+            return false;
+        }
+        long end = offsets.end(committedOnly);
+        if (position < end) {
+            position = Math.min(end, partition.intents().nextUnhidden(position));
+        }
+        if (!isAtEnd(end)) {
+            return true;
+        }
+        if (position > shownEnd()) {
+            task.found(1);
+        }
+        await();
+        return false;
+    }
+
+    private void await() {
+        waits = true;
+        partition.watchers().awaitData(this);
+    }
+
+    private boolean isAtEnd(long end) {
+        return position >= end || isUndecidedNative(position);
+    }
+
+    /** Native transactions promise that no reader sees their records before the commit. */
+    private boolean isUndecidedNative(long offset) {
+        Intent intent = partition.intents().undecidedAt(offset);
+        return intent != null && !TransactionIds.isKafka(intent.transaction());
+    }
+
+    /** The reader's position after the collected batches. */
+    private long shownEnd() {
+        return isEmpty() ? wanted.offset() : batches.getLast().lastOffset() + 1;
+    }
+
+    boolean isEmpty() {
+        return batches.isEmpty();
+    }
+
+    int room() {
+        return Math.max(wanted.maxBytes(), bytes) - bytes;
+    }
+
+    /**
+     * @param whole whether the first batch may exceed {@code maxBytes}
+     */
+    void read(int maxBytes, boolean whole, ReadEnd then) {
+        long end = offsets.end(committedOnly);
+        boolean _ =
+                partition.read(
+                        position,
+                        end,
+                        Math.max(maxBytes, LEAST_READ),
+                        result -> {
+                            int before = bytes;
+                            boolean usable =
+                                    isInTerm() && check(offsets.failureOf(result, position));
+                            boolean cut = false;
+                            if (result instanceof ReadResult.Batches(List<StoredBatch> found)) {
+                                cut = usable && take(found, end, maxBytes, whole);
+                                found.forEach(batch -> batch.payload().release());
+                            }
+                            task.found(bytes - before);
+                            then.ended(bytes - before, cut);
+                        });
+    }
+
+    /** Returns true if the limit keeps further batches out. */
+    private boolean take(List<StoredBatch> found, long end, int maxBytes, boolean whole) {
+        if (found.isEmpty()) {
+            await(); // followers have committed batches that this disk does not have yet
+            return false;
+        }
+        int left = maxBytes;
+        for (StoredBatch batch : found) {
+            if (isUndecidedNative(position)) {
+                return false;
+            }
+            if (!offsets.isHidden(batch)) {
+                int size = batch.payload().size();
+                if (size > left && !(whole && isEmpty())) {
+                    return true;
+                }
+                batch.payload().retain();
+                batches.add(batch);
+                bytes += size;
+                left -= size;
+            }
+            position = batch.lastOffset() + 1;
+        }
+        // The read has stopped at its limit. Another one would mostly find a batch that is too
+        // large.
+        return position < end && left < maxBytes;
+    }
+
+    @Override
+    public void dataArrived() {
+        waits = false;
+        task.wake(this);
+    }
+
+    @Override
+    public void failed(Failure problem) {
+        boolean _ = check(problem);
+        dataArrived();
+    }
+
+    void close() {
+        if (waits) {
+            partition.watchers().stopWaiting(this);
+        }
+        if (isInTerm()) {
+            boolean passes = position > shownEnd() && isAtEnd(offsets.end(committedOnly));
+            long passed = passes ? position - 1 : Fetched.NONE;
+            fetched =
+                    new Fetched(
+                            offsets.start(),
+                            offsets.lastStable(),
+                            offsets.highWatermark(),
+                            passed,
+                            partition.log().terms().termAt(passed));
+        }
+    }
+
+    /**
+     * Answers with the batches that fit, and returns their size. Any thread, after the close.
+     *
+     * @param whole whether the first batch may exceed the limits
+     */
+    int answer(int maxBytes, boolean whole) {
+        List<Payload> sent = new ArrayList<>(batches.size());
+        int limit = Math.min(maxBytes, wanted.maxBytes());
+        int used = 0;
+        long records = 0;
+        boolean fits = fetched != null;
+        for (StoredBatch batch : batches) {
+            fits &= used + batch.payload().size() <= limit || (whole && used == 0);
+            if (fits) {
+                sent.add(batch.payload());
+                records += batch.lastOffset() + 1 - Math.max(batch.baseOffset(), wanted.offset());
+                used += batch.payload().size();
+            } else {
+                batch.payload().release();
+            }
+        }
+        if (used > 0) {
+
+            partition.traffic().delivered(partition.place().stream(), records, used);
+        }
+        if (fetched == null) {
+            reply.fail(Objects.requireNonNull(failure));
+        } else {
+            reply.answer(fits ? fetched : fetched.withoutPassed(), sent);
+        }
+        return used;
+    }
+}

@@ -1,0 +1,92 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.Fetched;
+import io.hadron.control.stream.OffsetQuestion;
+import io.hadron.control.stream.SharedFetch;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.ObjectId;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The door for a protocol that reads many partitions in one request. A connection has one. The
+ * protocol applies the consume quota. Thread-safe; no method blocks.
+ */
+public final class PartitionReads {
+    private static final String FETCH = DataOperations.FETCH.name();
+    private static final int MAX_AUDITED = 10_000;
+
+    private final ApiConnection connection;
+    private final Handlers node;
+
+    /** A connection's reads of a stream leave one audit record, as a channel does. */
+    private final Set<ObjectId> audited = ConcurrentHashMap.newKeySet();
+
+    public record Part(SharedFetch.Wanted wanted, Reply<Fetched> reply) {}
+
+    public PartitionReads(ApiConnection connection) {
+        this.connection = connection;
+        this.node = connection.api.handlers;
+    }
+
+    /**
+     * Starts a fetch. The failure of one partition ends the wait of all.
+     *
+     * @param done runs after the replies, which are called one after another
+     * @return an action that ends the wait
+     */
+    public Runnable fetch(List<Part> parts, SharedFetch.Limits limits, Runnable done) {
+        SharedFetch fetch = new SharedFetch(limits, done);
+        boolean failed = false;
+        for (Part part : parts) {
+            SharedFetch.Wanted wanted = part.wanted();
+            Needs needs = Needs.partition(Right.CONSUME, wanted.group());
+            try {
+                connection.checkpoint.require(FETCH, wanted, needs);
+                StreamController partition = node.read.lookup().partition(wanted.group());
+                audit(partition.place().stream(), needs);
+                fetch.add(
+                        partition,
+                        wanted,
+                        connection.checkpoint.atAnswer(FETCH, needs, part.reply()));
+            } catch (RequestFailure e) {
+                failed = true;
+                part.reply().fail(e.failure());
+            }
+        }
+        fetch.start();
+        if (failed) {
+            fetch.finish();
+        }
+        return fetch::finish;
+    }
+
+    private void audit(ObjectId stream, Needs needs) {
+        if (!audited.contains(stream)) {
+            if (audited.size() >= MAX_AUDITED) {
+                audited.clear();
+            }
+            audited.add(stream);
+            node.door.opened(connection.caller(), DataOperations.FETCH, stream, needs);
+        }
+    }
+
+    /**
+     * @param term the term that the caller expects, or -1 for any
+     */
+    public void ask(
+            long group, long term, OffsetQuestion question, Reply<OffsetQuestion.Found> reply) {
+        try {
+            connection.checkpoint.require(
+                    DataOperations.OFFSET.name(), question, Needs.partition(Right.VIEW, group));
+            StreamController partition = node.read.lookup().partition(group);
+            partition.shard().execute(() -> question.ask(partition, term, reply));
+        } catch (RequestFailure e) {
+            reply.fail(e.failure());
+        }
+    }
+}
