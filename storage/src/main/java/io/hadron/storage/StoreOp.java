@@ -142,14 +142,11 @@ public sealed interface StoreOp {
      * Ends a series of {@link Replace} with the true size of the batches from the low mark up to
      * {@code end}, the end of a batch. A store may estimate the size of a log after a trim among
      * replaced batches. Must be the only operation of its write.
-     *
-     * @param lowMark the low mark at the time of the count; the size is ignored if the mark has
-     *     moved
      */
-    record SetSize(long group, long lowMark, long end, long bytes) implements StoreOp {
+    record SetSize(long group, long end, long bytes) implements StoreOp {
         public SetSize {
             requireGroup(group);
-            requireOffset(lowMark);
+
             requireOffset(end);
         }
     }

@@ -35,6 +35,7 @@ public final class Arrivals {
                     PeerMessage.TermRefused _,
                     PeerMessage.EntriesAck _,
                     PeerMessage.CommitNotice _,
+                    PeerMessage.Cleaning _,
                     PeerMessage.CopyRequest _ -> {
                 if (bytes != null) {
                     bytes.release();

@@ -5,6 +5,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicationEffect;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -111,8 +112,13 @@ final class Incoming {
         }
         List<StoredBatch> all = arrived.batches();
         int first = 0;
-        while (first < all.size() && all.get(first).baseOffset() < append.base()) {
+        while (first < all.size() && all.get(first).lastOffset() < append.base()) {
             first++;
+        }
+        if (first < all.size() && Gaps.isGapAround(all.get(first), append.base())) {
+            all = new ArrayList<>(all);
+            all.set(first, Gaps.cut(all.get(first), append.base()));
+            payload = new PeerPayload.Records(all);
         }
         List<StoredBatch> wanted = all.subList(first, all.size());
         Invariant.check(

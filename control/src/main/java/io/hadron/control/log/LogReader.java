@@ -79,7 +79,7 @@ public final class LogReader {
         List<StoredBatch> cached = log.tail().read(from, end, maxBytes);
         traffic.looked(!cached.isEmpty());
         if (!cached.isEmpty()) {
-            then.accept(new ReadResult.Batches(cached));
+            then.accept(Gaps.from(log.lowMark(), new ReadResult.Batches(cached)));
             return true;
         }
         long sure = Math.min(end, log.unsureFrom());
@@ -90,6 +90,7 @@ public final class LogReader {
             return false;
         }
         long logEnd = log.endOffset();
+        int passes = log.passes();
         threads.execute(() -> {
             ReadResult result;
             try {
@@ -114,7 +115,17 @@ public final class LogReader {
                 return;
             }
             ReadResult found = result;
-            log.shard().execute(() -> then.accept(judged(log, found)));
+            log.shard()
+                    .execute(() -> {
+                        if (passes != log.passes()
+                                && found instanceof ReadResult.Batches outdated) {
+                            // The replica may forget which of the removed batches were rolled back.
+                            outdated.batches().forEach(batch -> batch.payload().release());
+                            read(log, from, end, maxBytes, threads, then);
+                        } else {
+                            then.accept(Gaps.from(log.lowMark(), judged(log, found)));
+                        }
+                    });
         });
         return false;
     }

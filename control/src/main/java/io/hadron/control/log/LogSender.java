@@ -81,7 +81,7 @@ final class LogSender {
             again(read, FULL_RETRY_MS);
             return;
         }
-        ahead.read(read, result -> done(read, result));
+        ahead.read(read, result -> done(read, Gaps.from(read.from(), result)));
     }
 
     private void done(ReplicationEffect.ReadEntries read, ReadResult result) {

@@ -76,6 +76,9 @@ final class ReadLane {
         private @Nullable ReadResult result;
         private boolean dropped;
 
+        /** The passes of compaction before the result. */
+        private int passes;
+
         /**
          * @param asked receives a result from memory; null for a part that is read ahead
          */
@@ -90,6 +93,7 @@ final class ReadLane {
                 release(found);
             } else if (lane != null) {
                 result = found;
+                passes = lane.log.passes();
                 lane.serve();
             } else if (asked != null) {
                 asked.accept(found);
@@ -152,6 +156,7 @@ final class ReadLane {
         }
         return part.result instanceof ReadResult.Batches(List<StoredBatch> found)
                 && !found.isEmpty()
+                && part.passes == log.passes()
                 && found.getFirst().baseOffset() == read.from()
                 && found.getLast().lastOffset() < read.limit();
     }

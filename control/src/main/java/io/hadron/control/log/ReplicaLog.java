@@ -45,6 +45,7 @@ public final class ReplicaLog {
     private final LogEffects effects;
     private final CommitNews news;
     private final ReplicationLoop loop;
+    private final LogCleaning cleaning;
     private final OtherReplicas others = new OtherReplicas();
 
     /**
@@ -77,6 +78,7 @@ public final class ReplicaLog {
         this.damage = new DamageWatch(this, shard, services);
         this.effects = new LogEffects(this, services, disk, sender, incoming, this.listener, news);
         this.loop = new ReplicationLoop(this, machine, effects);
+        this.cleaning = new LogCleaning(this, sender, others);
         disk.keepTail(cached);
     }
 
@@ -175,7 +177,11 @@ public final class ReplicaLog {
     public void received(NodeId from, PeerMessage message, PeerPayload checked) {
         incoming.take(checked);
         try {
-            if (!loop.isClosed() && !damage.isMuteIn(message.term()) && incoming.isComplete(from)) {
+            if (message instanceof PeerMessage.Cleaning marks) {
+                cleaning.received(from, marks);
+            } else if (!loop.isClosed()
+                    && !damage.isMuteIn(message.term())
+                    && incoming.isComplete(from)) {
                 boolean full = cached && shard.store().health().space() == SpaceState.FULL;
                 PeerMessage taken =
                         full
@@ -368,6 +374,15 @@ public final class ReplicaLog {
     /** The entries that other replicas have not acknowledged yet. */
     public Backlog backlog() {
         return machine.backlog();
+    }
+
+    public LogCleaning cleaning() {
+        return cleaning;
+    }
+
+    /** Rises after each pass of compaction. Batches that were read before must not be kept. */
+    public int passes() {
+        return cleaning.passes();
     }
 
     public LogSizes sizes() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * entries, the entries (length and bytes of key and value), and the id of the copy.
  */
 record StateEntries(List<Entry> entries) implements StoredState {
-    /** First letter of the log's own keys (fence and term index), which are never copied. */
+    /** First letter of the log's own keys (fence, term index and marks), which are never copied. */
     private static final byte LOG_KEYS = 'r';
 
     private static final int MAX_ENTRIES = 1 << 24;

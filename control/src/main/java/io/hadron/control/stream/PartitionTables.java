@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.log.LogCleaning;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.HeapAccount.Use;
@@ -30,6 +31,11 @@ final class PartitionTables {
     private TransactionState transactions;
     private @Nullable IdState ids;
 
+    /** Null until it is needed: most streams are not compacted. */
+    private @Nullable Compaction compaction;
+
+    private boolean closed;
+
     /** Loads the tables and replays the rest of the log. Blocks on the disk. */
     PartitionTables(
             StreamController partition,
@@ -50,6 +56,8 @@ final class PartitionTables {
         this.transactions =
                 new TransactionState(partition.place(), log, state, true, clock, this::decided);
         try {
+            byte[] marks = LogCleaning.marksIn(state);
+            compaction = marks == null ? null : new Compaction(partition, clock, marks);
             loadIds(state);
             producers.load(state, machine, transactions, ids, clock.millis());
         } catch (InvariantViolation | IllegalArgumentException | HeapOverfilledException e) {
@@ -69,6 +77,28 @@ final class PartitionTables {
 
     @Nullable IdState ids() {
         return ids;
+    }
+
+    Compaction compaction() {
+        if (compaction == null) {
+            compaction = new Compaction(partition, clock, null);
+        }
+        if (closed) {
+            compaction.close();
+        }
+        return compaction;
+    }
+
+    void close() {
+        closed = true;
+        dropCompaction();
+    }
+
+    private void dropCompaction() {
+        if (compaction != null) {
+            compaction.close();
+            compaction = null;
+        }
     }
 
     void replicated(StoredBatch batch) {
@@ -106,6 +136,7 @@ final class PartitionTables {
     }
 
     void replaced(StoredState state) {
+        dropCompaction();
         ProducerState.restore(machine, state, clock.millis());
         transactions =
                 new TransactionState(partition.place(), log, state, false, clock, this::decided);

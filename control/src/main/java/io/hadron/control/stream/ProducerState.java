@@ -197,7 +197,7 @@ final class ProducerState {
                         false);
     }
 
-    private static byte[] key(long producerId) {
+    static byte[] key(long producerId) {
         return ByteBuffer.allocate(1 + Long.BYTES).put(PREFIX).putLong(producerId).array();
     }
 }

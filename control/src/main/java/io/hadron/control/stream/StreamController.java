@@ -328,6 +328,7 @@ public final class StreamController implements LogListener {
             tables.checkpoint();
         }
         serving.close();
+        tables.close();
         awaitingTerm.drain();
         log.close(reason);
         heap.close();
@@ -349,6 +350,10 @@ public final class StreamController implements LogListener {
 
     public StreamSpec spec() {
         return spec;
+    }
+
+    public Compaction compaction() {
+        return tables.compaction();
     }
 
     public PartitionHeap heap() {

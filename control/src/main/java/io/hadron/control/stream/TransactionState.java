@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionState {
     private static final byte PREFIX = 't';
     private static final byte OPEN = 'o';
-    private static final byte DROPPED = 'd';
+    static final byte DROPPED = 'd';
     private static final byte MARKERS = 'm';
     private static final byte DECISIONS = 'x';
     private static final byte COMMITTED = 'c';
-    private static final byte LAST_MARKERS = 'f';
+    static final byte LAST_MARKERS = 'f';
 
     /** The effect of the batch at this offset, which waits for its commit. */
     private record Uncommitted(long offset, Runnable apply) {}
@@ -269,6 +269,10 @@ public final class TransactionState {
         }
     }
 
+    static byte[] key(byte table, long number) {
+        return ByteBuffer.allocate(2 + Long.BYTES).put(PREFIX).put(table).putLong(number).array();
+    }
+
     private final class Rows implements StateTable {
         private final byte table;
 
@@ -294,7 +298,7 @@ public final class TransactionState {
         }
 
         private byte[] bytes(long key) {
-            return ByteBuffer.allocate(2 + Long.BYTES).put(PREFIX).put(table).putLong(key).array();
+            return key(table, key);
         }
     }
 }

@@ -4,6 +4,8 @@ import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,27 @@ public final class PagedBits {
         long key = number >> SHIFT;
         Page page = pages.get(key);
         return page != null && bits(key, page).get(within(key, number));
+    }
+
+    /**
+     * Returns a test for the stored numbers that any one thread may use. It keeps the last page
+     * that it read.
+     */
+    public static LongPredicate stored(LongFunction<byte @Nullable []> pages) {
+        return new LongPredicate() {
+            private long key = -1;
+            private BitSet bits = new BitSet();
+
+            @Override
+            public boolean test(long number) {
+                if (key != number >> SHIFT) {
+                    key = number >> SHIFT;
+                    byte[] page = pages.apply(key);
+                    bits = page == null ? new BitSet() : BitSet.valueOf(page);
+                }
+                return bits.get(within(key, number));
+            }
+        };
     }
 
     /** Returns the lowest number from {@code from} on that is not in the set. */

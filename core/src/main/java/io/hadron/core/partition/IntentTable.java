@@ -137,6 +137,15 @@ public final class IntentTable {
         }
     }
 
+    /**
+     * Forgets offsets whose dropped batches are gaps on every replica. Their neighbors stay
+     * visible.
+     */
+    public void purged(long end) {
+        markers.forgetBelow(end);
+        dropped.forgetBelow(end);
+    }
+
     /** Writes the changes up to the end of the committed log. */
     public void store(long committedEnd) {
         for (Intent intent : open.subMap(storedEnd, committedEnd).values()) {

@@ -92,6 +92,7 @@ public final class Follower extends ActiveRole {
             case CopyRequest m -> copy(m);
             case StateOffer m -> offered(m);
             case Report _,
+                    PeerMessage.Cleaning _,
                     PeerMessage.TermRefused _,
                     EntriesAck _,
                     CopiedEntries _,

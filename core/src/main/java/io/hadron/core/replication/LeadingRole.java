@@ -45,6 +45,7 @@ abstract sealed class LeadingRole extends ActiveRole permits RecoveringLeader, E
                     PeerMessage.TermRefused _,
                     PeerMessage.Entries _,
                     PeerMessage.CommitNotice _,
+                    PeerMessage.Cleaning _,
                     PeerMessage.CopyRequest _,
                     PeerMessage.StateOffer _ -> {}
         }

@@ -1,5 +1,7 @@
 package io.hadron.core.replication;
 
+import io.hadron.core.compaction.Marks;
+
 /**
  * The messages between the replicas of a control group. The network may lose, repeat, delay and
  * reorder them; the protocol does not rely on their order.
@@ -188,6 +190,20 @@ public sealed interface PeerMessage {
             checkBelow(terms, base);
         }
     }
+
+    /**
+     * The marks of key compaction. They pass the replication machine by, and count only in their
+     * own term.
+     */
+    sealed interface Cleaning extends PeerMessage {
+        Marks marks();
+    }
+
+    /** Leader to replica: adopt these marks, and say how far you can confirm them. */
+    record CleanQuery(long term, Marks marks) implements Cleaning {}
+
+    /** Answer to a {@link CleanQuery}. */
+    record CleanReport(long term, Marks marks) implements Cleaning {}
 
     private static void checkBelow(TermIndex terms, long base) {
         check(

@@ -199,12 +199,14 @@ final class RoleTransitions {
             case PeerMessage.FenceRequest _,
                     PeerMessage.Entries _,
                     PeerMessage.CommitNotice _,
+                    PeerMessage.CleanQuery _,
                     PeerMessage.CopyRequest _,
                     PeerMessage.StateOffer _ ->
                     true;
             case PeerMessage.Report _,
                     PeerMessage.TermRefused _,
                     PeerMessage.EntriesAck _,
+                    PeerMessage.CleanReport _,
                     PeerMessage.CopiedEntries _,
                     PeerMessage.CopiedState _ ->
                     false;

@@ -40,8 +40,13 @@ public record StoreConfig(
         @Setting(value = "1GiB", doc = "With less free space there is a warning in the log.")
                 DataSize lowBelow,
         @Setting(value = "250ms", doc = "Interval of checks of the free space.") Duration spacePoll,
-        @Setting(value = "5s", doc = "Time between checks of retention.")
+        @Setting(value = "5s", doc = "Time between checks of retention and compaction.")
                 Duration retentionInterval,
+        @Setting(
+                        value = "50MiB",
+                        doc =
+                                "Bytes per second that key compaction reads. A pass reads new records twice.")
+                DataSize compactRate,
         @Setting(
                         value = "4MiB",
                         doc =
@@ -69,6 +74,7 @@ public record StoreConfig(
                         + ")");
         Checks.range("storage.spacePoll", spacePoll, "10ms", "1m");
         Checks.range("storage.retentionInterval", retentionInterval, "10ms", "1d");
+        Checks.range("storage.compactRate", compactRate, "64KiB", "1TiB");
         Checks.that(
                 scrubRate.bytes() == 0 || scrubRate.compareTo(DataSize.ofKib(64)) >= 0,
                 "storage.scrubRate must be 0B or at least 64KiB, it is " + scrubRate);

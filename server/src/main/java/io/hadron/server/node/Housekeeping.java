@@ -1,5 +1,6 @@
 package io.hadron.server.node;
 
+import io.hadron.control.compaction.Cleaner;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
@@ -16,8 +17,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Periodic work for every partition: enforces retention and forgets idle producers. On the node's
- * timer.
+ * Periodic work for every partition: enforces retention, starts compaction, and forgets idle
+ * producers. On the node's timer.
  */
 final class Housekeeping implements Runnable {
     private static final long FIRST_MS = 1_000;
@@ -26,8 +27,10 @@ final class Housekeeping implements Runnable {
     private final Store store;
     private final Partitions partitions;
     private final SpaceWatch space;
+    private final Cleaner cleaner;
 
-    Housekeeping(Store store, Partitions partitions, SpaceWatch space) {
+    Housekeeping(Store store, Partitions partitions, SpaceWatch space, Cleaner cleaner) {
+        this.cleaner = cleaner;
         this.store = store;
         this.partitions = partitions;
         this.space = space;
@@ -36,7 +39,7 @@ final class Housekeeping implements Runnable {
     /**
      * Schedules the periodic work, and starts the {@link Scrub}.
      *
-     * @return stops the scrub
+     * @return stops the scrub and the cleaner
      */
     static AutoCloseable start(
             StoreConfig config,
@@ -45,8 +48,9 @@ final class Housekeeping implements Runnable {
             SpaceWatch space,
             ScheduledExecutorService timer,
             BrokerMetrics metrics) {
+        CleanerThread cleaning = new CleanerThread(config.compactRate(), metrics);
         timer.scheduleWithFixedDelay(
-                new Housekeeping(store, partitions, space),
+                new Housekeeping(store, partitions, space, cleaning.cleaner()),
                 FIRST_MS,
                 config.retentionInterval().toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -56,14 +60,18 @@ final class Housekeeping implements Runnable {
                 () -> partitions.stopped().size());
         long rate = config.scrubRate().bytes();
         if (rate == 0) {
-            return () -> {};
+            return cleaning;
         }
         Scrub scrub = new Scrub(store, partitions::logs, rate, config.scrubInterval().toMillis());
         metrics.counter("hadron.scrub.bytes", "Bytes read to find damage", scrub::bytes);
         metrics.counter(
                 "hadron.scrub.damaged", "Damaged batches found by these reads", scrub::damaged);
         scrub.start();
-        return scrub;
+        return () -> {
+            try (cleaning) {
+                scrub.close();
+            }
+        };
     }
 
     @Override
@@ -87,6 +95,7 @@ final class Housekeeping implements Runnable {
         int to = Math.min(partitions.size(), from + AT_ONCE);
         for (StreamController partition : partitions.subList(from, to)) {
             partition.enforceRetention();
+            cleaner.check(partition);
             space.tellNow(partition); // the partition may have been opened after the last change
         }
         if (to < partitions.size()) {

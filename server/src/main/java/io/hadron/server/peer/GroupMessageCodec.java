@@ -1,6 +1,9 @@
 package io.hadron.server.peer;
 
+import io.hadron.core.compaction.Marks;
 import io.hadron.core.replication.PeerMessage;
+import io.hadron.core.replication.PeerMessage.CleanQuery;
+import io.hadron.core.replication.PeerMessage.CleanReport;
 import io.hadron.core.replication.PeerMessage.CommitNotice;
 import io.hadron.core.replication.PeerMessage.CopiedEntries;
 import io.hadron.core.replication.PeerMessage.CopiedState;
@@ -39,6 +42,8 @@ final class GroupMessageCodec {
     private static final int COPIED_ENTRIES = 8;
     private static final int STATE_OFFER = 9;
     private static final int COPIED_STATE = 10;
+    private static final int CLEAN_QUERY = 11;
+    private static final int CLEAN_REPORT = 12;
 
     private GroupMessageCodec() {}
 
@@ -71,12 +76,19 @@ final class GroupMessageCodec {
                 write(out, offer.terms());
                 put(out, offer.committedEnd(), payloadBytes);
             }
+            case CleanQuery query -> write(out, CLEAN_QUERY, query);
+            case CleanReport report -> write(out, CLEAN_REPORT, report);
             case CopiedState copy -> {
                 put(out, COPIED_STATE, copy.term(), copy.base());
                 write(out, copy.terms());
                 put(out, payloadBytes);
             }
         }
+    }
+
+    private static void write(ByteBuf out, int type, PeerMessage.Cleaning message) {
+        Marks marks = message.marks();
+        put(out, type, message.term(), marks.clean(), marks.common(), marks.due(), marks.purge());
     }
 
     private static void put(ByteBuf out, long... values) {
@@ -161,6 +173,8 @@ final class GroupMessageCodec {
                 case COPIED_ENTRIES -> readCopied(in, group, term);
                 case STATE_OFFER -> readState(in, group, term);
                 case COPIED_STATE -> readCopiedState(in, group, term);
+                case CLEAN_QUERY -> plain(group, new CleanQuery(term, readMarks(in)));
+                case CLEAN_REPORT -> plain(group, new CleanReport(term, readMarks(in)));
                 default -> throw new FrameException("unknown message type " + type);
             };
         } catch (IllegalArgumentException e) {
@@ -211,6 +225,14 @@ final class GroupMessageCodec {
         long base = Varint.readPositive(in);
         TermIndex terms = readTerms(in);
         return new GroupMessage(group, new CopiedState(term, base, terms), payload(in));
+    }
+
+    private static Marks readMarks(ByteBuf in) throws FrameException {
+        return new Marks(
+                Varint.readPositive(in),
+                Varint.readPositive(in),
+                Varint.readPositive(in),
+                Varint.readPositive(in));
     }
 
     private static int payload(ByteBuf in) throws FrameException {

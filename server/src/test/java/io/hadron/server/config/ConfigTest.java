@@ -75,6 +75,7 @@ class ConfigTest {
                     "storage.lowBelow=1GiB",
                     "storage.spacePoll=250ms",
                     "storage.retentionInterval=5s",
+                    "storage.compactRate=50MiB",
                     "storage.scrubRate=4MiB",
                     "storage.scrubInterval=3d",
                     "shards.count=0",

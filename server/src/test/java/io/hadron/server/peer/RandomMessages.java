@@ -1,5 +1,6 @@
 package io.hadron.server.peer;
 
+import io.hadron.core.compaction.Marks;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.TermIndex;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class RandomMessages {
                     PeerMessage.TermRefused _,
                     PeerMessage.EntriesAck _,
                     PeerMessage.CommitNotice _,
+                    PeerMessage.Cleaning _,
                     PeerMessage.CopyRequest _ ->
                     false;
         };
@@ -43,7 +45,7 @@ final class RandomMessages {
         long end = base + 1 + random.nextInt(1000);
         long entryTerm = 1L + random.nextInt(9);
         long prevTerm = random.nextInt((int) entryTerm + 1);
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(12)) {
             case 0 -> new PeerMessage.FenceRequest(term, session);
             case 1 ->
                     new PeerMessage.Report(term, session, terms(), base, end, random.nextLong(end));
@@ -56,6 +58,8 @@ final class RandomMessages {
             case 6 -> new PeerMessage.CopyRequest(term, base, end);
             case 7 -> new PeerMessage.CopiedEntries(term, prevTerm, entryTerm, base, end);
             case 8 -> new PeerMessage.CopiedState(term, 1_000_000 + base, terms());
+            case 9 -> new PeerMessage.CleanQuery(term, new Marks(end, base, number(), number()));
+            case 10 -> new PeerMessage.CleanReport(term, new Marks(end, base, number(), number()));
             default ->
                     new PeerMessage.StateOffer(
                             term, session, 1_000_000 + base, terms(), 1_000_000 + end);

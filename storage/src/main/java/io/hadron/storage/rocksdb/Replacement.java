@@ -129,7 +129,7 @@ final class Replacement {
             throws RocksDBException {
         reclaim(log);
         ThinnedPart known = log.thinned;
-        if (known == null || op.lowMark() != log.lowMark || op.end() <= log.lowMark) {
+        if (known == null || op.end() <= log.lowMark) {
             return;
         }
         try (LogCursor cursor = LogCursor.ofKeys(engine, log.group, op.end() - 1, op.end())) {

@@ -1,0 +1,103 @@
+package io.hadron.control.log;
+
+import io.hadron.control.shard.Shard;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.replication.PeerMessage;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.storage.StoreOp;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The access of key compaction to a {@link ReplicaLog}: its batches, its marks, and its other
+ * replicas. Shard thread only.
+ */
+public final class LogCleaning {
+    /**
+     * A key of the log itself: the marks describe this copy, and must not travel with its state.
+     */
+    private static final byte[] MARKS = "rc".getBytes(StandardCharsets.US_ASCII);
+
+    private final ReplicaLog log;
+    private final LogSender sender;
+    private final OtherReplicas others;
+    private BiConsumer<NodeId, PeerMessage.Cleaning> listener = (_, _) -> {};
+    private int passes;
+
+    LogCleaning(ReplicaLog log, LogSender sender, OtherReplicas others) {
+        this.log = log;
+        this.sender = sender;
+        this.others = others;
+    }
+
+    /** Sets the receiver for the messages of the present term. */
+    public void listen(BiConsumer<NodeId, PeerMessage.Cleaning> receiver) {
+        listener = receiver;
+    }
+
+    void received(NodeId from, PeerMessage.Cleaning message) {
+        if (message.term() == log.term()) {
+            listener.accept(from, message);
+        }
+    }
+
+    public void send(NodeId to, PeerMessage.Cleaning message) {
+        sender.send(to, message);
+    }
+
+    /** The other nodes that have a copy in this term, or are getting one. */
+    public Set<NodeId> others() {
+        return others.nodes();
+    }
+
+    public static byte @Nullable [] marksIn(StoredState state) {
+        return state.get(MARKS);
+    }
+
+    public void storeMarks(byte[] marks, Runnable durable) {
+        log.shard().write(new StoreOp.PutState(log.group(), MARKS, marks), durable);
+    }
+
+    /**
+     * Replaces committed batches. Returns false, and changes nothing, if a trim has overtaken the
+     * first one.
+     */
+    public boolean replace(List<ByteBuffer> batches, Runnable durable) {
+        if (BatchView.of(batches.getFirst(), 0).baseOffset() < log.lowMark()) {
+            return false;
+        }
+        long last = BatchView.of(batches.getLast(), 0).lastOffset();
+        writeAlone(
+                new StoreOp.Replace(log.group(), batches),
+                () -> {
+                    if (log.tail().firstOffset() <= last) {
+                        log.tail().close();
+                    }
+                    durable.run();
+                });
+        return true;
+    }
+
+    /**
+     * Stores the size of the log below {@code end}, and outdates all batches that were read before.
+     */
+    public void endPass(long end, long bytes) {
+        writeAlone(new StoreOp.SetSize(log.group(), end, bytes), () -> {});
+        passes++;
+    }
+
+    int passes() {
+        return passes;
+    }
+
+    private void writeAlone(StoreOp op, Runnable durable) {
+        Shard shard = log.shard();
+        shard.cutWrite();
+        shard.write(op, durable);
+        shard.cutWrite();
+    }
+}

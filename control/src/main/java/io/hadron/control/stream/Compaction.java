@@ -1,0 +1,202 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.core.compaction.CleanPart;
+import io.hadron.core.compaction.ClockReading;
+import io.hadron.core.compaction.CompactionMachine;
+import io.hadron.core.compaction.MarkPoll;
+import io.hadron.core.compaction.Marks;
+import io.hadron.core.compaction.PassPlan;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.partition.Intent;
+import io.hadron.core.replication.PeerMessage;
+import io.hadron.core.replication.PeerMessage.CleanQuery;
+import io.hadron.core.replication.PeerMessage.CleanReport;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key compaction of one replica: drives the {@link CompactionMachine}, stores its marks, and
+ * exchanges them with the other replicas. Shard thread only, except for methods documented
+ * otherwise.
+ */
+public final class Compaction {
+    private final StreamController partition;
+    private final StreamClock clock;
+    private final ReplicaLog log;
+    private final CompactionMachine machine;
+    private byte @Nullable [] stored;
+    private @Nullable MarkPoll poll;
+    private Runnable onClose = () -> {};
+    private volatile boolean closed;
+    private volatile @Nullable String failure;
+
+    /**
+     * Loads the marks.
+     *
+     * @param stored null for a log that was never cleaned here
+     */
+    Compaction(StreamController partition, StreamClock clock, byte @Nullable [] stored) {
+        this.partition = partition;
+        this.clock = clock;
+        this.log = partition.log();
+        this.stored = stored;
+        this.machine = stored == null ? new CompactionMachine() : CompactionMachine.decode(stored);
+        log.cleaning().listen(this::received);
+    }
+
+    /** Whether the stream is compacted, and this copy is fit for a pass. */
+    public boolean isActive() {
+        return partition.spec().retention().compact()
+                && !closed
+                && log.gaveUp() == null
+                && !log.isRepairing();
+    }
+
+    /** Whether the log was closed, or replaced by a copy with other marks. Thread-safe. */
+    public boolean isClosed() {
+        return closed;
+    }
+
+    public void onClose(Runnable action) {
+        onClose = action;
+    }
+
+    void close() {
+        closed = true;
+        onClose.run();
+    }
+
+    /** Why the last pass has failed, or null. Thread-safe. */
+    public @Nullable String failure() {
+        return failure;
+    }
+
+    public void setFailure(@Nullable String why) {
+        failure = why;
+    }
+
+    /** Lets time pass, and moves the marks. */
+    public void tick() {
+        if (partition.isServing()) {
+            confirm();
+        }
+        machine.tick(
+                log.committedEnd(),
+                partition.spec().retention(),
+                new ClockReading(clock.millis(), clock::keptFrom));
+        if (partition.isServing()) {
+            confirm();
+            offer();
+        }
+        partition.intents().purged(machine.tombstonesRemovedTo());
+        if (!Arrays.equals(stored, machine.encode())) {
+            store(() -> {});
+        }
+    }
+
+    private void store(Runnable durable) {
+        stored = machine.encode();
+        log.cleaning().storeMarks(stored, durable);
+    }
+
+    private MarkPoll poll() {
+        if (poll == null || poll.term() != log.term()) {
+            poll = new MarkPoll(log.term());
+        }
+        return poll;
+    }
+
+    private void confirm() {
+        Set<NodeId> holders = new TreeSet<>(log.cleaning().others());
+        ControlGroup group =
+                partition.post().metadata().controlGroup(new ControlGroupId(log.group()));
+        if (group != null) {
+            holders.addAll(group.holders());
+            holders.addAll(group.leaving()); // may return with their old data
+            holders.remove(log.node());
+        }
+        machine.confirmed(poll().confirmed(machine.offer(), holders));
+    }
+
+    private void offer() {
+        Marks offer = machine.offer();
+        Duration tombstoneTime = partition.spec().retention().tombstoneTime();
+        for (NodeId node :
+                poll().toAsk(offer, log.cleaning().others(), tombstoneTime, clock.millis())) {
+            log.cleaning().send(node, new CleanQuery(log.term(), offer));
+        }
+    }
+
+    private void received(NodeId from, PeerMessage.Cleaning message) {
+        if (!isActive()) {
+            return;
+        }
+        switch (message) {
+            case CleanQuery(long term, Marks offer) ->
+                    log.cleaning()
+                            .send(
+                                    from,
+                                    new CleanReport(
+                                            term, machine.offered(offer, log.committedEnd())));
+            case CleanReport report -> poll().answered(from, report.marks());
+        }
+    }
+
+    /** Returns the pass that is due, or null. */
+    public @Nullable PassPlan plan(long leastDirtyBytes) {
+        // Below the floor, the outcomes of transactions are unknown. A trim will follow.
+        return isActive() && partition.intents().floor() <= log.lowMark()
+                ? machine.plan(extent(), leastDirtyBytes)
+                : null;
+    }
+
+    private CompactionMachine.Log extent() {
+        SortedMap<Long, Intent> open = partition.intents().open();
+        return new CompactionMachine.Log(
+                log.lowMark(),
+                Math.min(log.committedEnd(), open.isEmpty() ? Long.MAX_VALUE : open.firstKey()),
+                log.endOffset(),
+                log.shard().store().bounds(log.group()).sizeBytes());
+    }
+
+    /**
+     * Stores a checkpoint. The action runs when the store has the committed batches and their
+     * {@link StoredTables}.
+     */
+    public void prepare(Runnable then) {
+        partition.tables().checkpoint();
+        store(then);
+    }
+
+    public void finished(CleanPart result) {
+        machine.finished(result);
+        tick();
+    }
+
+    /** The clean mark: below it, no key has more than one record. */
+    public long compactedTo() {
+        return machine.clean().end();
+    }
+
+    /** This replica has no tombstone below this offset. */
+    public long tombstonesRemovedTo() {
+        return machine.tombstonesRemovedTo();
+    }
+
+    /** The number of records that the last pass left below the clean mark. */
+    public long keptRecords() {
+        return machine.clean().records();
+    }
+
+    /** Estimates the size of the log after the clean mark. */
+    public long uncleanedBytes() {
+        return machine.uncleanedBytes(extent());
+    }
+}

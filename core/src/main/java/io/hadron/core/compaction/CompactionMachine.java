@@ -1,0 +1,153 @@
+package io.hadron.core.compaction;
+
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.Retention;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when one replica cleans its log and how far, and keeps the replica's {@link Marks}. */
+public final class CompactionMachine {
+    private static final byte FORMAT = 1;
+    private static final int FIXED_BYTES = 2 + 7 * Long.BYTES;
+
+    /**
+     * The log of the replica.
+     *
+     * @param stableEnd the committed end, or the first open intent if that is lower
+     */
+    public record Log(long lowMark, long stableEnd, long end, long sizeBytes) {}
+
+    /** The committed end of one {@code compactAfter} ago. */
+    private final DelayedMark ripe = new DelayedMark();
+
+    /** The committed end of one {@code tombstoneTime} ago. */
+    private final DelayedMark overdue = new DelayedMark();
+
+    private final DelayedMark due = new DelayedMark();
+    private CleanPart clean = CleanPart.NONE;
+    private long common;
+    private long purge;
+
+    /** Lets time pass. Records count as arrived when this method first sees them committed. */
+    public void tick(long committedEnd, Retention retention, ClockReading now) {
+        ripe.follow(committedEnd, retention.compactAfter(), now);
+        overdue.follow(committedEnd, retention.tombstoneTime(), now);
+        due.follow(common, retention.tombstoneTime(), now);
+    }
+
+    /** Returns the pass that is due, or null. */
+    public @Nullable PassPlan plan(Log log, long leastDirtyBytes) {
+        long end = Math.max(clean.end(), Math.min(ripe.value(), log.stableEnd()));
+        long from = Math.max(clean.end(), log.lowMark());
+        boolean cleans =
+                end > clean.end()
+                        && (clean.cutShort()
+                                || overdue.value() > clean.end()
+                                || dirtyBytes(log, from, end)
+                                        >= Math.max(
+                                                leastDirtyBytes, clean.bytesFrom(log.lowMark())));
+        return cleans || clean.firstPurgeable() < purgeEnd()
+                ? new PassPlan(log.lowMark(), from, end, purgeEnd())
+                : null;
+    }
+
+    private double dirtyBytes(Log log, long from, long end) {
+        return end <= from ? 0 : (double) uncleanedBytes(log) * (end - from) / (log.end() - from);
+    }
+
+    /** Estimates the size of the log after the clean mark. */
+    public long uncleanedBytes(Log log) {
+        return Math.max(0, log.sizeBytes() - clean.bytesFrom(log.lowMark()));
+    }
+
+    /**
+     * A tombstone must outlast the pass that applies it: a crash could leave an older value behind.
+     */
+    private long purgeEnd() {
+        return Math.min(purge, clean.end());
+    }
+
+    public void finished(CleanPart result) {
+        Invariant.check(
+                result.end() >= clean.end(),
+                "the clean mark fell from %d to %d",
+                clean.end(),
+                result.end());
+        clean = result;
+    }
+
+    /** The marks that this replica offers as the leader. */
+    public Marks offer() {
+        return new Marks(clean.end(), common, Math.min(due.value(), clean.end()), purge);
+    }
+
+    /**
+     * Adopts the leader's marks, and returns the answer. The answer never exceeds the offer, so it
+     * stays true if this replica is emptied later and copies the leader's log.
+     */
+    public Marks offered(Marks offer, long committedEnd) {
+        // After a forced recovery, new records take the offsets beyond this replica's end.
+        common = Math.max(common, Math.min(offer.common(), committedEnd));
+        purge = Math.max(purge, Math.min(offer.purge(), committedEnd));
+        return offer.min(new Marks(clean.end(), common, clean.end(), purge));
+    }
+
+    /** Takes the part of this leader's offers that all holders of the log have confirmed. */
+    public void confirmed(Marks byAll) {
+        common = Math.max(common, byAll.clean());
+        purge = Math.max(purge, byAll.due());
+    }
+
+    public CleanPart clean() {
+        return clean;
+    }
+
+    /** This replica has no tombstone below this offset. */
+    public long tombstonesRemovedTo() {
+        return Math.min(purgeEnd(), clean.firstPurgeable());
+    }
+
+    public byte[] encode() {
+        ByteBuffer out =
+                ByteBuffer.allocate(FIXED_BYTES + ripe.bytes() + overdue.bytes() + due.bytes());
+        out.put(FORMAT).putLong(common).putLong(purge);
+        out.putLong(clean.from())
+                .putLong(clean.end())
+                .putLong(clean.bytes())
+                .putLong(clean.records());
+        out.putLong(clean.firstPurgeable()).put((byte) (clean.cutShort() ? 1 : 0));
+        List.of(ripe, overdue, due).forEach(mark -> mark.write(out));
+        return out.array();
+    }
+
+    /**
+     * Restores a machine.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
+    public static CompactionMachine decode(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CompactionMachine machine = new CompactionMachine();
+        try {
+            if (in.get() != FORMAT) {
+                throw new IllegalArgumentException("unknown format of the marks of compaction");
+            }
+            machine.common = in.getLong();
+            machine.purge = in.getLong();
+            machine.clean =
+                    new CleanPart(
+                            in.getLong(),
+                            in.getLong(),
+                            in.getLong(),
+                            in.getLong(),
+                            in.getLong(),
+                            in.get() != 0);
+            List.of(machine.ripe, machine.overdue, machine.due).forEach(mark -> mark.read(in));
+        } catch (BufferUnderflowException e) {
+            throw new IllegalArgumentException("the marks of compaction are truncated", e);
+        }
+        return machine;
+    }
+}
