@@ -51,6 +51,7 @@ public final class ClusterCommand {
                     + status.path("metadataVersion").asText()
                     + "\n  feature level: "
                     + level(status)
+                    + kafka(status.path("nodes"))
                     + "\n  control groups: "
                     + groups.path("total").asText()
                     + "; without leader "
@@ -70,6 +71,26 @@ public final class ClusterCommand {
             return possible > level
                     ? level + "; all nodes support " + possible + ": hadron cluster upgrade"
                     : Integer.toString(level);
+        }
+
+        private static String kafka(JsonNode nodes) {
+            List<String> addresses = new ArrayList<>();
+            List<String> without = new ArrayList<>();
+            for (JsonNode node : nodes) {
+                String address = node.path("kafkaAddress").asText();
+                if (address.isEmpty()) {
+                    without.add(node.path("id").asText());
+                } else {
+                    addresses.add(address);
+                }
+            }
+            String gap =
+                    without.isEmpty()
+                            ? ""
+                            : "; no listener on node "
+                                    + String.join(", ", without)
+                                    + ": set kafka.enabled there";
+            return addresses.isEmpty() ? "" : "\n  kafka: " + String.join(",", addresses) + gap;
         }
 
         private static String troubles(List<JsonNode> troubles) {

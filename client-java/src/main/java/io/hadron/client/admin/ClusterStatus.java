@@ -141,6 +141,11 @@ public record ClusterStatus(
         public boolean diskLow() {
             return "low".equals(details.properties().get("space"));
         }
+
+        /** Returns the host and port for Kafka's clients; empty if the node has no listener. */
+        public String kafkaAddress() {
+            return details.properties().getOrDefault("kafkaAddress", "");
+        }
     }
 
     /**

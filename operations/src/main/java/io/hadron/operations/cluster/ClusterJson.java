@@ -70,7 +70,8 @@ public final class ClusterJson {
                 .put("stopped", node.stopped())
                 .put("onlyCopies", node.onlyCopies())
                 .put("featureLevel", node.details().featureLevel())
-                .put("diskFull", node.diskFull());
+                .put("diskFull", node.diskFull())
+                .put("kafkaAddress", node.kafkaAddress());
     }
 
     /** Returns all fields of a node. */

@@ -25,6 +25,7 @@ public record Finding(Kind kind, boolean critical, String object, String text, O
         NODE_DOWN,
         LOST_REPLICAS,
         LOW_DISK,
+        NO_KAFKA_LISTENER,
         CANNOT_CHECK,
         CANNOT_WRITE,
         WORKER_DOWN,

@@ -55,7 +55,8 @@ class ClusterTest {
                         "stopped",
                         "onlyCopies",
                         "featureLevel",
-                        "diskFull");
+                        "diskFull",
+                        "kafkaAddress");
         String id = node.path("id").asText();
         assertThat(NODE.run("node", "describe", id).json().path("pid")).isEqualTo(node.path("pid"));
         assertThat(NODE.run("node", "describe", "nobody").code()).isEqualTo(3);
