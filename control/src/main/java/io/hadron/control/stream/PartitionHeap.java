@@ -80,9 +80,7 @@ public final class PartitionHeap {
     void count() {
         IdState ids = partition.ids();
         share.set(Use.IDS, ids == null ? 0 : ids.index().peakBytes(0));
-        share.set(
-                Use.PRODUCERS,
-                machine.producerBytes() + partition.transactions().lastMarkers().heapBytes());
+        share.set(Use.PRODUCERS, machine.producerBytes() + partition.transactions().kafkaBytes());
         share.set(Use.TRANSACTIONS, (long) INTENT_BYTES * partition.intents().open().size());
     }
 

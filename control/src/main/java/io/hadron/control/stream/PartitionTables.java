@@ -11,7 +11,9 @@ import io.hadron.core.model.Dedupe;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.partition.PartitionMachine;
+import io.hadron.core.partition.ProducerRecord;
 import io.hadron.proto.batch.BatchView;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +75,10 @@ final class PartitionTables {
 
     TransactionState transactions() {
         return transactions;
+    }
+
+    List<ProducerRecord> producerRecords() {
+        return machine.producers();
     }
 
     @Nullable IdState ids() {

@@ -13,6 +13,9 @@ import io.hadron.core.partition.Marker;
 import io.hadron.core.transaction.DecisionTable;
 import io.hadron.core.transaction.TransactionEntry;
 import io.hadron.core.transaction.TransactionEntryCodec;
+import io.hadron.core.transaction.kafka.RowChanges;
+import io.hadron.core.transaction.kafka.RowCodec;
+import io.hadron.core.transaction.kafka.RowTable;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.ControlBatch;
@@ -40,6 +43,7 @@ public final class TransactionState {
     private static final byte DECISIONS = 'x';
     private static final byte COMMITTED = 'c';
     static final byte LAST_MARKERS = 'f';
+    private static final byte KAFKA_ROWS = 'k';
 
     /** The effect of the batch at this offset, which waits for its commit. */
     private record Uncommitted(long offset, Runnable apply) {}
@@ -50,6 +54,7 @@ public final class TransactionState {
     private final IntentTable intents;
     private final LastMarkers lastMarkers = new LastMarkers(new Rows(LAST_MARKERS));
     private final @Nullable DecisionTable decisions;
+    private final @Nullable RowTable kafkaRows;
     private final Deque<Uncommitted> uncommitted = new ArrayDeque<>(1);
     private long appliedEnd;
     private int unwritten;
@@ -80,6 +85,11 @@ public final class TransactionState {
                         ? new DecisionTable(
                                 TransactionIds.first(place.index()), new Rows(DECISIONS), committed)
                         : null;
+        this.kafkaRows =
+                place.holdsDecisions()
+                        ? new RowTable(
+                                TransactionIds.firstOfKafka(place.index()), new Rows(KAFKA_ROWS))
+                        : null;
         try {
             state.forEach(
                     new byte[] {PREFIX},
@@ -91,6 +101,7 @@ public final class TransactionState {
                             case MARKERS -> markers.restore(number, value, onDisk);
                             case COMMITTED -> committed.restore(number, value, onDisk);
                             case LAST_MARKERS -> lastMarkers.restore(value, clock.millis());
+                            case KAFKA_ROWS -> kafkaRows().restore(number, value);
                             case DECISIONS -> decisions().restore(value);
                             default ->
                                     throw new IllegalArgumentException(
@@ -119,11 +130,25 @@ public final class TransactionState {
 
     /** The state of the transaction controller whose log this is. */
     public DecisionTable decisions() {
-        if (decisions == null) {
+        return ofController(decisions);
+    }
+
+    /** The transactional ids of Kafka's producers in the controller whose log this is. */
+    public RowTable kafkaRows() {
+        return ofController(kafkaRows);
+    }
+
+    /** Estimates the heap for the state of Kafka's transactional producers. */
+    long kafkaBytes() {
+        return lastMarkers.heapBytes() + (kafkaRows == null ? 0 : kafkaRows.heapBytes());
+    }
+
+    private <T> T ofController(@Nullable T table) {
+        if (table == null) {
             throw new IllegalArgumentException(
                     "control group " + log.group() + " is no transaction controller");
         }
-        return decisions;
+        return table;
     }
 
     /** The tables contain the effects of all batches below this offset. */
@@ -162,6 +187,8 @@ public final class TransactionState {
                             : effect(offset, TransactionEntryCodec.decode(value), () -> {}));
         } else if ((value = ControlBatch.valueOf(batch, ControlBatch.KAFKA_MARKER)) != null) {
             uncommitted.add(effect(offset, KafkaMarker.decode(value), () -> {}));
+        } else if ((value = ControlBatch.valueOf(batch, ControlBatch.KAFKA_ROWS)) != null) {
+            uncommitted.add(effect(offset, RowCodec.decode(value), () -> {}));
         }
     }
 
@@ -201,6 +228,22 @@ public final class TransactionState {
                         ControlBatch.of(ControlBatch.KAFKA_MARKER, marker.encode(), nowMs));
         uncommitted.add(effect(offset, marker, committed));
         return offset;
+    }
+
+    /** Appends rows of Kafka's transactional ids in the same way. */
+    public void append(RowChanges changes, long nowMs, Runnable committed) {
+        ByteBuffer batch =
+                ControlBatch.of(ControlBatch.KAFKA_ROWS, RowCodec.encode(changes), nowMs);
+        uncommitted.add(effect(log.appendControl(batch), changes, committed));
+    }
+
+    private Uncommitted effect(long offset, RowChanges changes, Runnable then) {
+        return new Uncommitted(
+                offset,
+                () -> {
+                    kafkaRows().apply(changes);
+                    then.run();
+                });
     }
 
     private Uncommitted effect(long offset, KafkaMarker marker, Runnable then) {
@@ -256,6 +299,7 @@ public final class TransactionState {
         lastMarkers.store();
         if (decisions != null) {
             decisions.store();
+            kafkaRows().store();
         }
     }
 

@@ -84,6 +84,18 @@ public final class TransactionController implements PartitionListener {
         return current == null ? 0 : current.oldestMs();
     }
 
+    /** The number of Kafka's transactional ids at the last tick. Thread-safe. */
+    public int kafkaIds() {
+        TransactionTerm current = term;
+        return current == null ? 0 : current.kafka().figures().ids();
+    }
+
+    /** The number of Kafka's transactions that no timeout will end. Thread-safe. */
+    public int kafkaStuck() {
+        TransactionTerm current = term;
+        return current == null ? 0 : current.kafka().figures().stuck();
+    }
+
     public StreamController partition() {
         return partition;
     }

@@ -3,11 +3,7 @@ package io.hadron.control.transaction;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
-import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.model.ControlGroup;
-import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.Ending;
-import io.hadron.core.model.NodeInfo;
 import io.hadron.core.transaction.Phase;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
@@ -17,8 +13,11 @@ import io.hadron.proto.wire.TxInfo;
 import io.hadron.proto.wire.TxListResponse;
 import io.hadron.proto.wire.TxPart;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * the turn that returned it.
  */
 public final class TransactionDesk {
+    static final String MAJORITY = "a majority of its controller's replicas";
+
     private static final int LISTED = 1_000;
     private static final int LISTED_PARTICIPANTS = 5;
 
@@ -35,16 +36,25 @@ public final class TransactionDesk {
         this.term = term;
     }
 
+    public KafkaDesk kafka() {
+        return new KafkaDesk(term);
+    }
+
     /** Returns the oldest unfinished transactions, each with its first participants. */
     public TxListResponse list() {
         Set<Long> ids = new LinkedHashSet<>(term.machine().committing());
         ids.removeAll(term.running().keySet()); // the commits of earlier terms come first
         ids.addAll(term.running().keySet());
+        List<TxInfo> ofKafka = kafka().unfinished(LISTED_PARTICIPANTS);
         TxListResponse.Builder list =
-                TxListResponse.newBuilder().setOmitted(Math.max(0, ids.size() - LISTED));
-        ids.stream()
+                TxListResponse.newBuilder()
+                        .setOmitted(Math.max(0, ids.size() + ofKafka.size() - LISTED));
+        Stream.concat(
+                        ids.stream().limit(LISTED).map(id -> info(id, LISTED_PARTICIPANTS).build()),
+                        ofKafka.stream())
+                .sorted(Comparator.comparingLong(TxInfo::getAgeMs).reversed())
                 .limit(LISTED)
-                .forEach(id -> list.addTransactions(info(id, LISTED_PARTICIPANTS)));
+                .forEach(list::addTransactions);
         return list.build();
     }
 
@@ -58,6 +68,10 @@ public final class TransactionDesk {
 
     /** Describes a transaction as it is now. */
     public void describe(long id, Reply<TxInfo> reply) {
+        if (TransactionIds.isKafka(id)) {
+            kafka().describe(id, reply);
+            return;
+        }
         when(term.machine().phase(id) != Phase.UNKNOWN, () -> answer(id, reply), reply);
     }
 
@@ -66,6 +80,10 @@ public final class TransactionDesk {
      * is final.
      */
     public void settle(long id, String why, Reply<TxInfo> reply) {
+        if (TransactionIds.isKafka(id)) {
+            kafka().settle(id, reply);
+            return;
+        }
         term.rollBack(id, Ending.REVOKED, Failures.of(ErrorCode.TRANSACTION_ABORTED, why));
         Phase before = term.machine().phase(id);
         when(
@@ -104,7 +122,7 @@ public final class TransactionDesk {
         }
     }
 
-    private static Failure unknown(long id) {
+    static Failure unknown(long id) {
         return Failures.of(
                 ErrorCode.UNKNOWN_TRANSACTION,
                 "there is no transaction " + TransactionIds.text(id));
@@ -140,19 +158,10 @@ public final class TransactionDesk {
             case OPEN ->
                     running == null || running.statements().held() == running.statements().size()
                             ? "its client"
-                            : awaited(running.statements().group(running.statements().held()));
-            case DECIDING -> "a majority of its controller's replicas";
-            case COMMITTING -> awaited(term.machine().missing(id).getFirst());
+                            : term.awaited(running.statements().group(running.statements().held()));
+            case DECIDING -> MAJORITY;
+            case COMMITTING -> term.awaited(term.machine().missing(id).getFirst());
             case COMMITTED, ROLLED_BACK, FORGOTTEN, UNKNOWN -> "";
         };
-    }
-
-    private String awaited(long group) {
-        MetadataView view = term.metadata();
-        ControlGroup known = view.controlGroup(new ControlGroupId(group));
-        NodeInfo leader =
-                known == null || !known.isEstablished() ? null : view.node(known.leader());
-        return term.nameOf(group)
-                + (leader == null || !leader.isUp() ? ": no leader" : " on node " + leader.id());
     }
 }

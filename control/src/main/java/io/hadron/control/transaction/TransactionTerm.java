@@ -14,6 +14,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.Ending;
+import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.transaction.TransactionEffect;
 import io.hadron.core.transaction.TransactionEntry;
@@ -57,6 +58,7 @@ final class TransactionTerm {
     private final TransactionOutbox outbox;
     private final DecisionLog log;
     private final TransactionMachine machine;
+    private final KafkaTerm kafka;
     private final Set<TransactionChannel> channels = new LinkedHashSet<>();
 
     /** The unfinished transactions that began in this term, oldest first. */
@@ -78,6 +80,7 @@ final class TransactionTerm {
                 new TransactionOutbox(partition.log().group(), partition.shard(), services.post());
         this.log = new DecisionLog(partition, services.clock(), this::committed);
         this.machine = new TransactionMachine(partition.transactions().decisions(), this::perform);
+        this.kafka = new KafkaTerm(partition, services);
         keepTicking();
     }
 
@@ -181,6 +184,9 @@ final class TransactionTerm {
 
     void received(TransactionMessage message) {
         long from = message.getFrom();
+        if (message.hasKafka()) {
+            kafka.received(from, message.getKafka());
+        }
         for (TxLockAnswer answer : message.getLockAnswersList()) {
             RunningTransaction transaction = running.get(answer.getId());
             if (transaction != null) {
@@ -240,6 +246,7 @@ final class TransactionTerm {
         Failure failure = ended();
         List.copyOf(channels).forEach(channel -> channel.fail(failure));
         log.stop();
+        kafka.stop(failure);
     }
 
     /** The failure of requests that the end of the term has cut off. */
@@ -262,6 +269,20 @@ final class TransactionTerm {
                 + stream.name()
                 + "/"
                 + known.partition();
+    }
+
+    /** Names a participant with its leader. */
+    String awaited(long group) {
+        MetadataView view = metadata();
+        ControlGroup known = view.controlGroup(new ControlGroupId(group));
+        NodeInfo leader =
+                known == null || !known.isEstablished() ? null : view.node(known.leader());
+        return nameOf(group)
+                + (leader == null || !leader.isUp() ? ": no leader" : " on node " + leader.id());
+    }
+
+    KafkaTerm kafka() {
+        return kafka;
     }
 
     TransactionMachine machine() {
@@ -297,11 +318,11 @@ final class TransactionTerm {
     }
 
     int openCount() {
-        return openCount;
+        return openCount + kafka.figures().open();
     }
 
     long oldestMs() {
-        return oldestMs;
+        return Math.max(oldestMs, kafka.figures().oldestMs());
     }
 
     /** This node if it has the only replica of the controller, otherwise 0. */

@@ -87,8 +87,12 @@ public final class ByteReader {
     }
 
     public String readText() {
+        return readText(MAX_TEXT_LENGTH);
+    }
+
+    public String readText(int longest) {
         int length = readCount(1);
-        if (length > MAX_TEXT_LENGTH) {
+        if (length > longest) {
             throw new MalformedConsumerDataException("text too long: " + length);
         }
         char[] chars = new char[length];

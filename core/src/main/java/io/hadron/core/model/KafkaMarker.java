@@ -10,7 +10,10 @@ import java.nio.ByteBuffer;
  * @param number grows with each transaction of the producer id
  */
 public record KafkaMarker(ProducerEpoch producer, long number, boolean commit) {
-    public static final int BYTES = 2 * Long.BYTES + Short.BYTES + 1;
+    /** A number is a term of the controller, followed by a counter of this many bits. */
+    public static final int COUNTER_BITS = 32;
+
+    private static final int BYTES = 2 * Long.BYTES + Short.BYTES + 1;
 
     public byte[] encode() {
         return ByteBuffer.allocate(BYTES)

@@ -58,8 +58,12 @@ return TxPrepareResponse.getDefaultInstance();
                 controllerOf(question),
                 (desk, reply) -> {
                     Caller owner = desk.ownerOfOpen(id);
+                    // The owner of one of Kafka's transactions ends it through that protocol.
+                    boolean own =
+                            !TransactionIds.isKafka(id)
+                                    && (owner == null || owner.identity().id().equals(asker));
                     Failure refusal =
-                            owner == null || owner.identity().id().equals(asker)
+                            own
                                     ? null
                                     : checkpoint.refusal(
                                             DataOperations.TX_STATUS.name(), question, foreign);

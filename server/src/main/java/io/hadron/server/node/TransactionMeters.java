@@ -41,10 +41,20 @@ final class TransactionMeters {
                 "hadron.transactions.undecided.long",
                 "Transactions that a partition or its groups have held for more than a minute",
                 () -> overdue(partitions));
+        metrics.gauge(
+                "hadron.kafka.transactional.ids",
+                "Transactional ids of Kafka's producers",
+                () ->
+                        partitions.transactions().stream()
+                                .mapToInt(TransactionController::kafkaIds)
+                                .sum());
     }
 
     private static long overdue(Partitions partitions) {
-        long sum = 0;
+        long sum =
+                partitions.transactions().stream()
+                        .mapToInt(TransactionController::kafkaStuck)
+                        .sum();
         for (StreamController partition : partitions.all()) {
             ConsumerController consumers = partitions.consumersOf(partition.log().group());
             sum += partition.visible().overdue() + (consumers == null ? 0 : consumers.overdue());
