@@ -5,11 +5,6 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.control.transaction.TransactionDesk;
-import io.hadron.core.cluster.MetadataCommand;
-import io.hadron.core.cluster.MetadataOutcome;
-import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.planner.TransactionStream;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.Failure;
@@ -21,19 +16,17 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
-import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
  * Answers the requests about transactions that need no channel. They block, so they run on virtual
  * threads.
  */
-record TransactionAnswers(
-        PartitionLookup lookup, SystemStreamUse system) {
+record TransactionAnswers(PartitionLookup lookup, SystemStreamUse system) {
     /** Creates the system stream unless it exists, and waits a while for its leaders. */
     TxPrepareResponse prepare() throws RequestFailure, InterruptedException {
         system.createTransactions();
-return TxPrepareResponse.getDefaultInstance();
+        return TxPrepareResponse.getDefaultInstance();
     }
 
     TxListResponse list(TxListRequest request) throws RequestFailure, InterruptedException {

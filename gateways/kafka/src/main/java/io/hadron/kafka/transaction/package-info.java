@@ -1,0 +1,7 @@
+/**
+ * Producer ids and transactions. The handlers only translate: the transaction controllers decide.
+ */
+@NullMarked
+package io.hadron.kafka.transaction;
+
+import org.jspecify.annotations.NullMarked;
