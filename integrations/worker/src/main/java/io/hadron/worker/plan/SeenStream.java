@@ -7,8 +7,10 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.Reader;
 import io.hadron.client.Receipt;
+import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.Dedupe;
 import io.hadron.operations.work.CatchUp;
 import io.hadron.plugin.Fatal;
@@ -93,7 +95,16 @@ final class SeenStream implements AutoCloseable {
 
     /** The offset from which the splits are beyond the limit, in a stream with this end. */
     long limit(long end) {
-        return end <= maxIds ? end : end - Math.max(0, count() - 1 - maxIds);
+        long excess = end <= maxIds ? 0 : count() - 1 - maxIds;
+        long limit = end;
+        // Markers and the starts of terms have offsets too.
+        for (long missing = excess; missing > 0; ) {
+            limit = Math.max(0, limit - missing);
+            PartitionOffsets rest =
+                    client.admin().offsets(stream, StartAt.offset(limit)).getFirst();
+            missing = limit <= rest.lowMark() ? 0 : excess - rest.records();
+        }
+        return limit;
     }
 
     /** The number of ids that the stream remembers, also those that name no split. */

@@ -4,6 +4,7 @@ import static io.hadron.worker.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.Event;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectRef;
@@ -77,6 +78,30 @@ class SeenStreamTest {
                                 > 0);
         plan();
         assertThat(tenant.records("tasks")).hasSize(1);
+    }
+
+    @Test
+    void aMarkerAfterTheSplitsDoesNotMoveTheLimit() throws Exception {
+        create(100);
+        SeenStream stream = new SeenStream(tenant.client(), seen, 9);
+        tenant.client()
+                .inTransaction(tx -> {
+                    tx.publish(seen, Event.record("plan", "").id("plan"));
+                    await("the intent", () -> end() == 2);
+                    assertThatThrownBy(() -> stream.list(files(12), () -> {}))
+                            .isInstanceOf(SeenStream.Full.class);
+                });
+        await("the marker", () -> end() == 15);
+
+        long limit = stream.limit(15);
+
+        assertThat(stream.read(0, 100).splits())
+                .filteredOn(split -> split.offset() < limit)
+                .hasSize(9);
+    }
+
+    private long end() {
+        return tenant.client().admin().offsets(seen, StartAt.latest()).getFirst().committedEnd();
     }
 
     @Test
