@@ -10,6 +10,8 @@ import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** Runs the shop on a node of its own, until the user stops it. */
 record KeptShop(Session session, DemoNode node) {
@@ -56,13 +58,23 @@ record KeptShop(Session session, DemoNode node) {
     }
 
     private void flow(ShopScene shop, StopSignal signal) {
+        // A publish ignores interrupts, and would wait for the node that the signal has ended.
+        FutureTask<Void> orders =
+                new FutureTask<>(() -> {
+                    while (!signal.stopped()) {
+                        shop.step();
+                    }
+                    return null;
+                });
+        Thread.startVirtualThread(orders);
         try {
-            while (!signal.stopped()) {
-                shop.step();
-            }
+            orders.get();
         } catch (InterruptedException e) {
             return; // the signal
-        } catch (HadronException e) {
+        } catch (ExecutionException failure) {
+            if (!(failure.getCause() instanceof HadronException e)) {
+                throw new IllegalStateException(failure);
+            }
             if (!signal.stopped()) {
                 throw new OperationFailure(
                         FailureKind.of(e),

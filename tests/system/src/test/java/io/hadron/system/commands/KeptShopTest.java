@@ -23,12 +23,20 @@ class KeptShopTest {
             try {
                 assertThat(node.path("console").asText()).endsWith("/console/");
                 mend(node.path("url").asText());
+                freeze(node);
             } finally {
                 demo.interrupt();
                 assertThat(demo.exitCode()).isZero();
             }
             assertThat(ProcessHandle.of(node.path("pid").asLong())).isEmpty();
         }
+    }
+
+    /** Leaves the shop in the middle of a publish. */
+    private static void freeze(JsonNode node) throws Exception {
+        new ProcessBuilder("kill", "-STOP", node.path("pid").asText()).start().waitFor();
+        CliRun run = CliRun.at(node.path("url").asText()).run("stream", "list", "--timeout", "1s");
+        assertThat(run.code()).as(run.err()).isEqualTo(5);
     }
 
     private static void mend(String url) {
