@@ -71,6 +71,8 @@ abstract class BrowserTest {
 
     @AfterEach
     final void closePage() {
+        // A route that answers a poll during the close would throw.
+        page.context().pages().forEach(Page::unrouteAll);
         page.context().close();
         errors.removeIf(error -> allowedErrors.stream().anyMatch(error::contains));
         assertThat(errors).as("errors in the browser").isEmpty();
