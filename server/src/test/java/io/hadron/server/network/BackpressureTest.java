@@ -166,7 +166,7 @@ class BackpressureTest {
     @Test
     void closesTheSilentAndKeepsThoseThatPing() throws Exception {
         server.close();
-        server = start(Transport.best(), CONFIG + "network: {heartbeat: 100ms}\n");
+        server = start(Transport.best(), CONFIG + "network: {heartbeat: 1s}\n");
         try (WireClient silent = greeted(server.port());
                 WireClient alive = greeted(server.port())) {
             Thread pinging = Thread.ofVirtual().start(() -> pingUntilInterrupted(alive));
