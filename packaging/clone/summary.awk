@@ -9,7 +9,8 @@ function text(name) {
     time = text("time"); gsub(/,/, "", time); took[text("name")] += time
 }
 /<testcase / { test = text("classname") "." text("name") }
-/^ *<(failure|error)[ >]/ { if (test != "") failed[++n] = test; test = "" }
+/^ *<(failure|error)[ >]/ { if (test != "") { failed[++n] = test; why[n] = text("type") ": " substr(text("message"), 1, 400); lines = 2 } test = "" }
+/^\tat io\.hadron\./ && lines-- > 0 { why[n] = why[n] "\n   " $0 }
 /^ *<skipped[ >\/]/ { if (test != "") left[++m] = test (text("message") == "" ? "" : ": " text("message")); test = "" }
 END {
     bad = errors + failures
@@ -27,6 +28,7 @@ END {
         print "SKIPPED " left[i]
     }
     for (i = 1; i <= n; i++) {
+        failed[i] = failed[i] "\n    " why[i]; gsub(/&#10;/, " ", failed[i])
         gsub(/&quot;/, "\"", failed[i]); gsub(/&lt;/, "<", failed[i]); gsub(/&gt;/, ">", failed[i]); gsub(/&amp;/, "\\&", failed[i])
         print "FAILED " failed[i]
     }
