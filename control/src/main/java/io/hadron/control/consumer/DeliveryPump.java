@@ -32,6 +32,7 @@ final class DeliveryPump {
     private final HeapLimit heap;
     private final Map<ObjectId, HeldBatches> held = new TreeMap<>();
     private boolean paused;
+    private int passes;
 
     /**
      * The records that this run has screened. Screening spends no credit, so it needs its own
@@ -68,6 +69,11 @@ final class DeliveryPump {
     void run() {
         DeliveryPlan plan;
         screened = 0;
+        if (passes != partition.log().passes()) {
+            // Held batches may have records that key compaction has removed.
+            passes = partition.log().passes();
+            clear();
+        }
         while (!paused
                 && leader.isLeading()
                 && !channels.isEmpty()
@@ -100,11 +106,17 @@ final class DeliveryPump {
         // messages.
         boolean aside = plan.ranges().count() == 1 && group.isAbove(plan.ranges().first());
         // The machine keeps the plan until the read comes back; other groups go on.
+        int readAfter = passes;
         boolean _ =
                 partition.read(
                         plan.ranges().first(),
                         aside ? 1 : partition.log().sizes().messageBytes(),
-                        result -> read(plan, result, aside));
+                        result -> {
+                            read(plan, result, aside);
+                            if (readAfter != partition.log().passes()) {
+                                forget(plan.group());
+                            }
+                        });
     }
 
     private void read(DeliveryPlan plan, ReadResult result, boolean aside) {

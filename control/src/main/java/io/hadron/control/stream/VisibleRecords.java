@@ -31,8 +31,21 @@ public record VisibleRecords(StreamController partition) {
                 .decidedEnd(waits || leader == null ? head : Math.max(head, leader.passableEnd()));
     }
 
-    /** Counts the offsets from this one on that will never hold a record for readers. */
+    /**
+     * Counts the offsets from this one on that will never hold a record for readers. Within the
+     * compacted part it may count too few: only the total of its records is known.
+     */
     public long hiddenFrom(long offset) {
+        long clean =
+                partition.spec().retention().compact() ? partition.compaction().compactedTo() : 0;
+        if (offset >= clean) {
+            return markedFrom(offset);
+        }
+        long removed = clean - offset - partition.compaction().keptRecords();
+        return Math.max(markedFrom(offset), removed + markedFrom(clean));
+    }
+
+    private long markedFrom(long offset) {
         return partition.log().controlOffsetsFrom(offset) + partition.intents().hiddenFrom(offset);
     }
 

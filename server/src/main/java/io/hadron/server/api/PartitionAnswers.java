@@ -67,6 +67,10 @@ final class PartitionAnswers {
                             .setBytes(index.bytes())
                             .setFloor(index.floor()));
         }
+        if (partition.spec().retention().compact()) {
+            status.setCompactedTo(partition.compaction().compactedTo())
+                    .setTombstonesRemovedTo(partition.compaction().tombstonesRemovedTo());
+        }
         return status.setServing(majority && partition.isServing())
                 .setLowMark(partition.log().lowMark())
                 .setCommittedEnd(partition.log().committedEnd())
