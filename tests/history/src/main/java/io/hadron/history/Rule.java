@@ -91,5 +91,13 @@ public enum Rule {
     /** No stage of a run completes after the run was cancelled. */
     W7_CANCEL_IS_FINAL,
     /** No task is handed out before its back-off, or the delay of its event, is over. */
-    W8_DELAYS
+    W8_DELAYS,
+    /** Every record that is read from a compacted stream equals the one published at its offset. */
+    L1_SAME_RECORD,
+    /** The log of every replica that has caught up gives the newest value of each key. */
+    L2_REPLICAS_AGREE,
+    /** A reader that finishes within the tombstone time gets the newest value of each key. */
+    L3_READERS_AGREE,
+    /** Every message of a compacted stream is finished, or was replaced. */
+    L4_FINISHED_OR_REPLACED
 }

@@ -30,6 +30,9 @@ final class SimulateRequest {
     @Option(names = "--pipelines")
     boolean pipelines;
 
+    @Option(names = "--compaction")
+    boolean compaction;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -47,7 +50,9 @@ final class SimulateRequest {
             throw new IllegalArgumentException(
                     "--from and --seeds exceed the largest possible seed");
         }
-        if (pipelines) {
+        if (compaction) {
+            options = options.withCompaction();
+        } else if (pipelines) {
             options = options.withPipelines();
         } else if (outbox) {
             options = options.withOutTable();

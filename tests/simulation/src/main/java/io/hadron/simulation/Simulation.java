@@ -46,10 +46,10 @@ public final class Simulation {
     private static final int DEEP_CHECK_EVERY = 256;
 
     /**
-     * An instance needs many steps. With the usual density of faults, most instances would run only
-     * after healing.
+     * An instance needs many steps, and a tombstone several passes. With the usual density of
+     * faults, most would end only after healing.
      */
-    private static final int PIPELINE_STRETCH = 3;
+    private static final int STRETCH = 3;
 
     private final SimulationOptions options;
     private final Scheduler scheduler = new Scheduler();
@@ -66,6 +66,7 @@ public final class Simulation {
     private @Nullable TransactionRun transactions;
     private @Nullable OutTableRun table;
     private @Nullable PipelineRun pipeline;
+    private @Nullable CompactionRun compaction;
     private long events;
 
     private Simulation(SimulationOptions options) {
@@ -132,14 +133,16 @@ public final class Simulation {
                 observations);
     }
 
+    private boolean isLong() {
+        return options.load() == Load.PIPELINES || options.load() == Load.COMPACTION;
+    }
+
     private long faultyMs() {
-        return options.load() == Load.PIPELINES
-                ? PIPELINE_STRETCH * options.faultyMs()
-                : options.faultyMs();
+        return isLong() ? STRETCH * options.faultyMs() : options.faultyMs();
     }
 
     private int count(int most) {
-        int drawn = options.load() == Load.PIPELINES ? 1 : dice.between(1, most);
+        int drawn = isLong() ? 1 : dice.between(1, most);
         return options.clients() == 0 ? drawn : Math.min(drawn, options.clients());
     }
 
@@ -175,6 +178,9 @@ public final class Simulation {
                             options.bug(),
                             faults.mixture());
         }
+        if (options.load() == Load.COMPACTION) {
+            compaction = new CompactionRun(cluster, around, dice.split());
+        }
         if (options.load() == Load.OUT_TABLE) {
             table =
                     new OutTableRun(
@@ -199,6 +205,9 @@ public final class Simulation {
                     machine.checkInvariants();
                 }
                 cluster.checkMemory();
+                if (compaction != null) {
+                    problems.addAll(compaction.problems());
+                }
                 if (table != null) {
                     table.checkInvariants();
                 }
@@ -223,6 +232,9 @@ public final class Simulation {
         producers.forEach(SimProducer::finish);
         members.forEach(SimMember::behave);
         operators.forEach(SimOperator::behave);
+        if (compaction != null) {
+            compaction.heal();
+        }
         if (transactions != null) {
             transactions.heal();
         }
@@ -265,6 +277,7 @@ public final class Simulation {
                 && cluster.isSettled()
                 && (transactions == null || transactions.isQuiet())
                 && (table == null || table.isQuiet())
+                && (compaction == null || compaction.unfinished().isEmpty())
                 && (pipeline == null || pipeline.isQuiet())
                 && machine.groups().stream().allMatch(group -> isDone(machine.status(group)));
     }
@@ -312,6 +325,9 @@ public final class Simulation {
             if (table != null) {
                 problems.add(table.unfinished());
             }
+            if (compaction != null) {
+                problems.addAll(compaction.unfinished());
+            }
             if (pipeline != null && !pipeline.isQuiet()) {
                 problems.add(pipeline.unfinished());
             }
@@ -344,6 +360,9 @@ public final class Simulation {
         }
         if (pipeline != null) {
             pipeline.finish();
+        }
+        if (compaction != null) {
+            problems.addAll(compaction.finish());
         }
         long skew = 2 * faults.mixture().control().skewMs();
         new HistoryChecker(new Tolerance(0, 0, skew))

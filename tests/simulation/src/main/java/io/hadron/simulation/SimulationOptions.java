@@ -55,13 +55,15 @@ public record SimulationOptions(
                 clients,
                 without,
                 load.atLeast(
-                        planted.needsPipelines()
-                                ? Load.PIPELINES
-                                : planted.needsOutTable()
-                                        ? Load.OUT_TABLE
-                                        : planted.needsTransactions()
-                                                ? Load.TRANSACTIONS
-                                                : Load.PLAIN));
+                        planted.needsCompaction()
+                                ? Load.COMPACTION
+                                : planted.needsPipelines()
+                                        ? Load.PIPELINES
+                                        : planted.needsOutTable()
+                                                ? Load.OUT_TABLE
+                                                : planted.needsTransactions()
+                                                        ? Load.TRANSACTIONS
+                                                        : Load.PLAIN));
     }
 
     public SimulationOptions withTransactions() {
@@ -75,6 +77,10 @@ public record SimulationOptions(
 
     public SimulationOptions withPipelines() {
         return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.PIPELINES);
+    }
+
+    public SimulationOptions withCompaction() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.COMPACTION);
     }
 
     public boolean transactions() {
@@ -109,6 +115,7 @@ public record SimulationOptions(
                     case PLAIN -> "";
                     case TRANSACTIONS -> " --transactions";
                     case OUT_TABLE -> " --outbox";
+                    case COMPACTION -> " --compaction";
                     case PIPELINES -> " --pipelines";
                 }
                 + (nodes == 0 ? "" : " --nodes " + nodes)

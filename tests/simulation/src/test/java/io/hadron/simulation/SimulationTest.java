@@ -96,6 +96,19 @@ class SimulationTest {
     }
 
     @Test
+    void everySeedWithCompactionHoldsEveryPromise() {
+        int threads = Runtime.getRuntime().availableProcessors();
+        var options = SimulationOptions.seed(FROM).withCompaction();
+        var batch = SeedBatch.run(options, SEEDS / 20, threads);
+        assertThat(batch.allBad())
+                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
+                .isEmpty();
+        assertThat(Simulation.run(options).figures())
+                .as("a replay")
+                .isEqualTo(Simulation.run(options).figures());
+    }
+
+    @Test
     void everySeedWithAPipelineHoldsEveryPromise() {
         int threads = Runtime.getRuntime().availableProcessors();
         var batch =

@@ -10,6 +10,7 @@ import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.QuorumMath;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.RecordBatchLayout;
+import io.hadron.simulation.controller.CompactedSetup;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.StoredKey;
 import io.hadron.storage.BatchFrame;
@@ -62,6 +63,7 @@ public final class Audit {
     private final Map<Long, Committed> committed = new HashMap<>();
     private final Set<NodeId> amnesiacs = new HashSet<>();
     private final Set<ReplicaLog> ending = new HashSet<>();
+    private final PublishedLog published = new PublishedLog();
     private final List<String> problems = new ArrayList<>();
 
     public Audit(SimController controller, Directory directory) {
@@ -204,9 +206,30 @@ public final class Audit {
                 break;
             }
             known.entries.put(entry.base, entry);
+            if (isCompacted(log.group())) {
+                published.committed(Objects.requireNonNull(disk.batch(log.group(), at)));
+            }
             at = entry.last + 1;
         }
         known.end = end;
+    }
+
+    private boolean isCompacted(long group) {
+        CompactedSetup setup = controller.compacted();
+        return setup != null && setup.partition() == group;
+    }
+
+    /** Key compaction keeps the term of each offset. Rule L1 compares the records that are left. */
+    private boolean agrees(long group, Entry original, @Nullable Entry stored) {
+        return original.equals(stored)
+                || (stored != null
+                        && isCompacted(group)
+                        && stored.epoch == original.epoch
+                        && stored.last >= original.last);
+    }
+
+    public PublishedLog published() {
+        return published;
     }
 
     private int holders(ControlGroup group, Entry entry) {
@@ -240,7 +263,7 @@ public final class Audit {
                 return; // not written yet
             }
             Entry other = known.entries.get(entry.base);
-            if (entry.last < end && other != null && !entry.equals(other)) {
+            if (entry.last < end && other != null && !agrees(group, other, entry)) {
                 problem("P8: " + log + " has committed " + entry + ", others " + other);
                 return;
             }
@@ -293,7 +316,7 @@ public final class Audit {
         DiskView disk = directory.written(node);
         for (Entry entry : known.entries.tailMap(disk.bounds(log.group()).lowMark()).values()) {
             Entry own = Entry.of(disk.batch(log.group(), entry.base));
-            if (!entry.equals(own)) {
+            if (!agrees(log.group(), entry, own)) {
                 problem("P8: " + name(log, node) + " has " + own + ", others " + entry);
             }
         }

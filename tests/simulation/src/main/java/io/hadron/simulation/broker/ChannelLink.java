@@ -221,25 +221,27 @@ public final class ChannelLink {
                             payload,
                             level,
                             SILENCE_MS,
-                            new ProduceAnswer() {
-                                @Override
-                                public void acked(long baseOffset, long term, boolean duplicate) {
-                                    broker.life().pass(CrashPoint.BEFORE_RECEIPT);
-                                    tell(
-                                            number,
-                                            ProduceResponse.newBuilder()
-                                                    .setBaseOffset(baseOffset)
-                                                    .build(),
-                                            List.of());
-                                }
-
-                                @Override
-                                public void failed(Failure failure) {
-                                    tell(number, failure, List.of());
-                                }
-                            },
+                            receipt(number),
                             payload::release));
         });
+    }
+
+    ProduceAnswer receipt(long number) {
+        return new ProduceAnswer() {
+            @Override
+            public void acked(long baseOffset, long term, boolean duplicate) {
+                broker.life().pass(CrashPoint.BEFORE_RECEIPT);
+                tell(
+                        number,
+                        ProduceResponse.newBuilder().setBaseOffset(baseOffset).build(),
+                        List.of());
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                tell(number, failure, List.of());
+            }
+        };
     }
 
     /** Puts the ids of rolled-back integers into the index again. */

@@ -49,11 +49,14 @@ public final class SimRecords {
             String key = row != null ? row.key() : event != null ? event.key() : "";
             List<RecordHeader> headers =
                     row != null ? row.headers() : event != null ? event.headers() : List.of();
-            if (!builder.tryAppend(
-                    timestampMs,
-                    key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8),
-                    bytes,
-                    headers)) {
+            SimUpdate update = SimUpdate.of(value);
+            if (update != null
+                    ? !update.appendTo(builder, timestampMs)
+                    : !builder.tryAppend(
+                            timestampMs,
+                            key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8),
+                            bytes,
+                            headers)) {
                 throw new IllegalArgumentException("too many values for one batch");
             }
         }

@@ -152,6 +152,9 @@ public final class SimProducer {
                     case TOO_LARGE,
                             CONTROL_NOT_ALLOWED,
                             TRANSACTION_NOT_SUPPORTED,
+                            UNKNOWN_TRANSACTIONAL_ID,
+                            NOT_IN_TRANSACTION,
+                            TRANSACTION_ENDING,
                             STALE_PRODUCER_EPOCH,
                             DUPLICATE_FORGOTTEN ->
                             true;

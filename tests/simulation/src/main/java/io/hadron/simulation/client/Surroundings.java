@@ -4,6 +4,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.history.History;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.ChannelLink;
+import io.hadron.simulation.broker.CompactedLink;
 import io.hadron.simulation.broker.Directory;
 import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.world.Dice;
@@ -111,6 +112,15 @@ public final class Surroundings {
     @Nullable PipelineLink connectToPipeline(long group, ChannelLink.Listener listener) {
         Broker process = presumedLeader(group);
         return process == null ? null : new PipelineLink(process, group, dice, listener);
+    }
+
+    /** Returns the link if it is usable, or else a new one to the compacted stream. */
+    @Nullable CompactedLink reconnect(@Nullable CompactedLink link, long group) {
+        if (link != null && link.isUsable()) {
+            return link;
+        }
+        Broker process = presumedLeader(group);
+        return process == null ? null : new CompactedLink(process, group, dice);
     }
 
     private @Nullable Broker presumedLeader(long group) {

@@ -11,6 +11,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicaSet;
+import io.hadron.simulation.controller.CompactedSetup;
 import io.hadron.simulation.controller.GroupView;
 import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.controller.SimController;
@@ -267,6 +268,11 @@ public final class Steward {
         if (pipeline != null) {
             all.add(List.of(pipeline.input(), pipeline.consumers()));
             all.add(List.of(pipeline.controller()));
+        }
+        CompactedSetup compacted = controller().compacted();
+        if (compacted != null) {
+            all.add(List.of(compacted.partition(), compacted.consumers()));
+            all.add(List.of(compacted.controller()));
         }
         TableSetup table = controller().table();
         if (table != null) {

@@ -37,6 +37,7 @@ import io.hadron.core.model.StreamType;
 import io.hadron.simulation.sabotage.GroupIds;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -171,6 +172,31 @@ final class Founding {
                 id("watchers"));
     }
 
+    /** Adds a compacted stream with three groups, and a transaction controller for its writers. */
+    CompactedSetup addCompacted(int replicas) {
+        var wish =
+                new StreamWish(
+                        StreamType.STANDARD,
+                        1,
+                        replicas,
+                        CompactedSetup.RETENTION,
+                        StreamSpec.DEFAULT_MAX_RECORD_SIZE);
+        List<DesiredObject> wishes =
+                List.of(
+                        new DesiredStream(name("prices"), Labels.NONE, wish, Origin.NONE),
+                        endless("pool", "prices", OpenTransactions.SKIP),
+                        endless("single", "prices", OpenTransactions.SKIP, Ordering.NONE, 1),
+                        endless("lanes", "prices", OpenTransactions.SKIP, Ordering.KEY, 20));
+        apply(
+                MetadataCommand.ApplyChangeSet.of(
+                        ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
+        return new CompactedSetup(
+                only(ControlGroupKind.SPC, "prices"),
+                only(ControlGroupKind.SCC, "prices"),
+                addController(replicas),
+                new TreeMap<>(Map.of(id("pool"), false, id("single"), true, id("lanes"), true)));
+    }
+
     private long addController(int replicas) {
         apply(MetadataCommand.ApplyChangeSet.of(TransactionStream.changes(1, replicas, 0), 0));
         ObjectId system = Objects.requireNonNull(state.stream(TransactionStream.NAME)).id();
@@ -179,9 +205,14 @@ final class Founding {
 
     /** A group that never gives a message up. */
     private static DesiredGroup endless(String name, String stream, OpenTransactions mode) {
+        return endless(name, stream, mode, Ordering.NONE, 20);
+    }
+
+    private static DesiredGroup endless(
+            String name, String stream, OpenTransactions mode, Ordering ordering, int maxInFlight) {
         var delivery =
                 new DeliveryPolicy(
-                        20,
+                        maxInFlight,
                         DeliveryPolicy.MAX_DELIVERIES,
                         SEQUENCE.backoff(),
                         Duration.ofMillis(700),
@@ -191,7 +222,7 @@ final class Founding {
                 Labels.NONE,
                 new GroupSpec(
                         new ObjectName(stream),
-                        Ordering.NONE,
+                        ordering,
                         delivery,
                         null,
                         new StartPosition.First(),

@@ -11,7 +11,9 @@ public enum Load {
     /** Producers repeat ids to OutTable streams, whose groups are ordered by key. */
     OUT_TABLE,
     /** Workers run the stages of a pipeline, and an operator interferes. */
-    PIPELINES;
+    PIPELINES,
+    /** Writers set and delete the keys of a compacted stream. */
+    COMPACTION;
 
     /** Whether clients move messages in transactions. */
     public boolean hasMovers() {

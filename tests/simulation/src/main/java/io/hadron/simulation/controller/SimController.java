@@ -50,6 +50,7 @@ public final class SimController {
     private final @Nullable TransactionSetup transactions;
     private final @Nullable TableSetup table;
     private final @Nullable PipelineSetup pipeline;
+    private final @Nullable CompactedSetup compacted;
     private final List<SimGroup> consumerGroups;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
@@ -64,6 +65,7 @@ public final class SimController {
         this.transactions = load.hasMovers() ? founding.addTransactions(replicas) : null;
         this.table = load == Load.OUT_TABLE ? founding.addTable(replicas, idKind) : null;
         this.pipeline = load == Load.PIPELINES ? founding.addPipelineInput(replicas) : null;
+        this.compacted = load == Load.COMPACTION ? founding.addCompacted(replicas) : null;
         this.state = founding.state();
         this.ids = founding.ids();
         this.consumerGroups = founding.consumerGroups();
@@ -166,6 +168,10 @@ public final class SimController {
                             transactions.ledgerConsumers(),
                             transactions.controller()));
         }
+        if (compacted != null) {
+            all.addAll(
+                    List.of(compacted.partition(), compacted.consumers(), compacted.controller()));
+        }
         if (table != null) {
             all.addAll(List.of(table.partition(), table.consumers()));
         }
@@ -183,6 +189,11 @@ public final class SimController {
     /** Null in a run without an OutTable stream. */
     public @Nullable TableSetup table() {
         return table;
+    }
+
+    /** The compacted stream, or null if the run has none. */
+    public @Nullable CompactedSetup compacted() {
+        return compacted;
     }
 
     /** Null in a run without transactions. */

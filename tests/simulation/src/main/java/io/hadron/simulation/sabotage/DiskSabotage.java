@@ -63,6 +63,10 @@ public final class DiskSabotage {
                     durable.run();
                 }
             }
+            case THINNING_MOVES_OFFSET -> {
+                ops.forEach(CompactionSabotage::moveOffsets);
+                store.submit(ops, durable);
+            }
             case TRIM_TOO_FAR -> store.submit(ops.stream().map(this::further).toList(), durable);
             default -> store.submit(ops, durable);
         }

@@ -136,7 +136,15 @@ public enum PlantedBug {
     /** A new leader ends all back-offs. */
     BACK_OFF_FORGOTTEN("W8"),
     /** Parked instances use up the limit on running ones. */
-    PARKED_COUNT_AS_RUNNING("W5");
+    PARKED_COUNT_AS_RUNNING("W5"),
+    /** The first record of a thinned batch gets the batch's base offset. */
+    THINNING_MOVES_OFFSET("L1"),
+    /** Tombstones go after their time, also if a replica is away. */
+    TOMBSTONES_BY_TIMER("L2"),
+    /** Tombstones go as soon as all replicas have applied them. */
+    TOMBSTONE_TIME_IGNORED("L3"),
+    /** A group takes a thinned batch for a gap. */
+    THINNED_IS_GAP("L4");
 
     private final String promises;
 
@@ -155,15 +163,20 @@ public enum PlantedBug {
     }
 
     public boolean needsOutTable() {
-        return compareTo(DUPLICATE_ID_CONFIRMED_EARLY) >= 0 && !needsPipelines();
+        return compareTo(DUPLICATE_ID_CONFIRMED_EARLY) >= 0
+                && compareTo(HEAD_APART_FROM_STARTS) < 0;
     }
 
     public boolean needsPipelines() {
-        return compareTo(HEAD_APART_FROM_STARTS) >= 0;
+        return compareTo(HEAD_APART_FROM_STARTS) >= 0 && !needsCompaction();
+    }
+
+    public boolean needsCompaction() {
+        return promises.startsWith("L");
     }
 
     /** Whether the bug shows only in runs with transactions. */
     public boolean needsTransactions() {
-        return compareTo(HELD_BEFORE_COMMITTED) >= 0 && !needsPipelines();
+        return compareTo(HELD_BEFORE_COMMITTED) >= 0 && compareTo(HEAD_APART_FROM_STARTS) < 0;
     }
 }
