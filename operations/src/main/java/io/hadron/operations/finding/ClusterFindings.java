@@ -176,12 +176,16 @@ final class ClusterFindings {
                                         + ", and readers wait for it.");
                 found.add(
                         one.state() == TransactionInfo.Phase.OPEN
-                                ? old.advise(
-                                        "Abort it if its client hangs.",
-                                        "hadron tx abort " + one.id())
+                                ? old.advise(abortAdvice(one), "hadron tx abort " + one.id())
                                 : old.advise("It ends when its partitions have leaders.", STATUS));
             }
         }
         return found;
+    }
+
+    private static String abortAdvice(TransactionInfo open) {
+        return open.client().startsWith("kafka:")
+                ? "Abort it only if its producer is gone for good. Flink commits at its next checkpoint or after a restore, and would lose these records."
+                : "Abort it if its client hangs.";
     }
 }
