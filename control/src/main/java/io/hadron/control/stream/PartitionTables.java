@@ -9,7 +9,6 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.partition.Intent;
-import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ProducerRecord;
 import io.hadron.proto.batch.BatchView;
@@ -27,7 +26,7 @@ final class PartitionTables {
     private final PartitionMachine machine;
     private final ReplicaLog log;
     private final StreamClock clock;
-    private final PartitionLimits limits;
+
     private final ProducerState producers;
     private final BatchView view = new BatchView();
     private TransactionState transactions;
@@ -48,7 +47,7 @@ final class PartitionTables {
         this.machine = machine;
         this.log = partition.log();
         this.clock = services.clock();
-        this.limits = services.limits();
+
         this.producers =
                 new ProducerState(
                         log.group(),
@@ -156,13 +155,10 @@ final class PartitionTables {
         if (full) {
             machine.evictProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
         }
-        long idleMs = full ? limits.retryHorizonMs() : limits.producerExpiryMs();
+
         transactions
                 .lastMarkers()
-                .expire(
-                        clock.millis() - idleMs,
-                        PRODUCERS_EXPIRED_PER_CHECK,
-                        transactions.intents().transactions()::contains);
+                .expire(clock.millis(), full, transactions.intents().transactions()::contains);
         expireIds();
         checkpoint();
         transactions.evict();

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LastMarkers {
     private static final int ROW_BYTES = 160;
+    private static final int EXPIRED_AT_ONCE = 1_000;
+    private static final long HOUR_MS = 3_600_000;
+    private static final long WEEK_MS = 7 * 24 * HOUR_MS;
 
     private record Row(KafkaMarker marker, long sinceMs) {}
 
@@ -51,14 +54,17 @@ public final class LastMarkers {
         return last != null && number <= last.number();
     }
 
-    /** Forgets up to {@code max} markers from before a time, except those of active producers. */
-    public void expire(long beforeMs, int max, LongPredicate active) {
+    /**
+     * Forgets the markers of idle producers after seven days, or after an hour if the heap is full.
+     */
+    public void expire(long nowMs, boolean heapFull, LongPredicate active) {
+        long beforeMs = nowMs - (heapFull ? HOUR_MS : WEEK_MS);
         List<Long> old =
                 rows.values().stream()
                         .takeWhile(row -> row.sinceMs() < beforeMs)
                         .map(row -> row.marker().producer().id())
                         .filter(id -> !active.test(id))
-                        .limit(max)
+                        .limit(EXPIRED_AT_ONCE)
                         .toList();
         old.forEach(rows::remove);
         unstored.addAll(old);
