@@ -4,6 +4,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeMode;
@@ -36,6 +37,7 @@ public sealed interface MetadataCommand
                 MetadataCommand.ApplyChangeSet,
                 MetadataCommand.ReportEstablished,
                 MetadataCommand.RaiseLevel,
+                MetadataCommand.ConfigureKafkaGroup,
                 MetadataCommand.AllocateProducerIds,
                 MetadataCommand.ConfirmPurges {
     /** The most entries in one batched command. */
@@ -303,6 +305,12 @@ public sealed interface MetadataCommand
     }
 
     record GroupTerm(ControlGroupId group, long term) {}
+
+    /**
+     * Sets configs of one of Kafka's group ids; an empty value removes its key. Repeating the
+     * command changes nothing.
+     */
+    record ConfigureKafkaGroup(KafkaGroupConfig changes) implements MetadataCommand {}
 
     /**
      * Raises the cluster's feature level. Refused while a member, up or down, does not know that

@@ -5,6 +5,8 @@ import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.KafkaGroupConfig;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
@@ -110,6 +112,11 @@ public interface MetadataView {
     Collection<Tombstone> tombstones();
 
     @Nullable Tombstone tombstone(ObjectId id);
+
+    /** The configs that were set for one of Kafka's group ids. */
+    Labels kafkaGroupConfig(String group);
+
+    Collection<KafkaGroupConfig> kafkaGroupConfigs();
 
     /** The highest revision that a branch has deployed; 0 if there is none. */
     long branchRevision(String branch);

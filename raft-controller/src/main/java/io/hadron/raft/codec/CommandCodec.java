@@ -88,6 +88,8 @@ public final class CommandCodec {
             case ForceRecovery forced -> out.setForceRecovery(MembershipCodec.encode(forced));
             case ForceController forced -> out.setForceController(MembershipCodec.encode(forced));
             case AccessCommand access -> out.setAccess(AccessCommandCodec.encode(access));
+            case MetadataCommand.ConfigureKafkaGroup(var changes) ->
+                    out.setConfigureKafkaGroup(ValueCodec.encode(changes));
             case RaiseLevel raise -> out.setRaiseLevel(encode(raise));
             case ApplyChangeSet apply -> out.setApply(encode(apply));
             case ReportEstablished report -> out.setReportEstablished(encode(report));
@@ -145,6 +147,9 @@ public final class CommandCodec {
             case FORCE_RECOVERY -> MembershipCodec.decode(command.getForceRecovery());
             case FORCE_CONTROLLER -> MembershipCodec.decode(command.getForceController());
             case ACCESS -> AccessCommandCodec.decode(command.getAccess());
+            case CONFIGURE_KAFKA_GROUP ->
+                    new MetadataCommand.ConfigureKafkaGroup(
+                            ValueCodec.decode(command.getConfigureKafkaGroup()));
             case RAISE_LEVEL -> decode(command.getRaiseLevel());
             case APPLY -> decode(command.getApply());
             case REPORT_ESTABLISHED -> decode(command.getReportEstablished());

@@ -57,6 +57,8 @@ public final class EntryCodec {
                     out.setTombstone(encode(tombstone));
             case StateEntry.RequestEntry(CompletedRequest request) ->
                     out.setRequest(encode(request));
+            case StateEntry.KafkaGroupEntry(var config) ->
+                    out.setKafkaGroup(ValueCodec.encode(config));
             case StateEntry.BranchEntry(var branch) -> out.setBranch(ValueCodec.encode(branch));
             case StateEntry.AuditEntry(AuditRecord done) -> out.setAudit(encode(done));
             case AccessEntry access -> out.setAccess(AccessEntryCodec.encode(access));
@@ -83,6 +85,8 @@ public final class EntryCodec {
             case CONTROL_GROUP -> new StateEntry.ControlGroupEntry(decode(entry.getControlGroup()));
             case TOMBSTONE -> new StateEntry.TombstoneEntry(decode(entry.getTombstone()));
             case REQUEST -> new StateEntry.RequestEntry(decode(entry.getRequest()));
+            case KAFKA_GROUP ->
+                    new StateEntry.KafkaGroupEntry(ValueCodec.decode(entry.getKafkaGroup()));
             case BRANCH -> new StateEntry.BranchEntry(ValueCodec.decode(entry.getBranch()));
             case AUDIT -> new StateEntry.AuditEntry(decode(entry.getAudit()));
             case ACCESS -> AccessEntryCodec.decode(entry.getAccess());

@@ -2,6 +2,7 @@ package io.hadron.raft.codec;
 
 import io.hadron.core.cluster.MetadataCommand.GroupTerm;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
@@ -11,6 +12,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Tombstone.Purge;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.proto.wire.CrcGroupTerm;
+import io.hadron.proto.wire.CrcKafkaGroup;
 import io.hadron.proto.wire.CrcKind;
 import io.hadron.proto.wire.CrcLabel;
 import io.hadron.proto.wire.CrcManaged;
@@ -78,6 +80,17 @@ final class ValueCodec {
                     case CRC_KIND_MISSING, UNRECOGNIZED -> throw unknown("kind", ref);
                 };
         return new ObjectRef(kind, ref.getNamespace(), ref.getName());
+    }
+
+    static CrcKafkaGroup encode(KafkaGroupConfig config) {
+        return CrcKafkaGroup.newBuilder()
+                .setGroup(config.group())
+                .addAllConfigs(encode(config.configs()))
+                .build();
+    }
+
+    static KafkaGroupConfig decode(CrcKafkaGroup config) {
+        return new KafkaGroupConfig(config.getGroup(), decode(config.getConfigsList()));
     }
 
     static List<CrcLabel> encode(Labels labels) {

@@ -68,6 +68,8 @@ public final class MetadataMachine {
                     case ApplyChangeSet changes ->
                             new ChangeSetApplier(state, editor).apply(changes);
                     case ReportEstablished report -> new LearnerApplier(editor).apply(report);
+                    case MetadataCommand.ConfigureKafkaGroup(var changes) ->
+                            KafkaGroupApplier.apply(state, editor, changes);
                     case RaiseLevel raise -> new LevelApplier(state, editor).apply(raise);
                     case AllocateProducerIds request -> apply(editor, request);
                     case ConfirmPurges confirmed -> apply(editor, confirmed);

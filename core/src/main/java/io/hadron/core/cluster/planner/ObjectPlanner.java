@@ -50,7 +50,6 @@ import org.jspecify.annotations.Nullable;
  * deployment may change the object.
  */
 final class ObjectPlanner {
-    private static final int DEFAULT_REPLICAS = 3;
 
     private final MetadataView state;
     private final PluginIndex plugins;
@@ -205,7 +204,7 @@ final class ObjectPlanner {
                         .resolve(
                                 now == null ? 1 : now.spec().partitions(),
                                 now == null
-                                        ? Math.clamp(nodes, 1, DEFAULT_REPLICAS)
+                                        ? Placement.defaultReplicas(state)
                                         : now.spec().replicas());
         if (spec.type() == StreamType.OUT_TABLE) {
             requireLevel(wish, "spec.type", "type: OutTable", FeatureLevel.IDS_KEYS_DELAYS);

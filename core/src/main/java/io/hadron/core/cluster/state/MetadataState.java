@@ -8,6 +8,8 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.KafkaGroupConfig;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeId;
@@ -121,6 +123,7 @@ public final class MetadataState implements MetadataView {
         tables.branches.values().forEach(branch -> all.add(new StateEntry.BranchEntry(branch)));
         tables.audit.values().forEach(done -> all.add(new StateEntry.AuditEntry(done)));
         tables.access.addEntriesTo(all);
+        kafkaGroupConfigs().forEach(config -> all.add(new StateEntry.KafkaGroupEntry(config)));
         return all;
     }
 
@@ -298,6 +301,17 @@ public final class MetadataState implements MetadataView {
     @Override
     public @Nullable Tombstone tombstone(ObjectId id) {
         return tables.tombstones.get(id);
+    }
+
+    @Override
+    public Labels kafkaGroupConfig(String group) {
+        KafkaGroupConfig config = tables.kafkaGroups.get(group);
+        return config == null ? Labels.NONE : config.configs();
+    }
+
+    @Override
+    public Collection<KafkaGroupConfig> kafkaGroupConfigs() {
+        return tables.kafkaGroups.values();
     }
 
     @Override

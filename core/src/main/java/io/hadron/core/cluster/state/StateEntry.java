@@ -3,6 +3,7 @@ package io.hadron.core.cluster.state;
 import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.SchemaObject;
@@ -19,6 +20,7 @@ public sealed interface StateEntry
                 StateEntry.TombstoneEntry,
                 StateEntry.RequestEntry,
                 StateEntry.BranchEntry,
+                StateEntry.KafkaGroupEntry,
                 StateEntry.AuditEntry {
     StateKey key();
 
@@ -81,6 +83,13 @@ public sealed interface StateEntry
         @Override
         public StateKey key() {
             return new StateKey(StateKey.Table.BRANCHES, branch.branch());
+        }
+    }
+
+    record KafkaGroupEntry(KafkaGroupConfig config) implements StateEntry {
+        @Override
+        public StateKey key() {
+            return new StateKey(StateKey.Table.KAFKA_GROUPS, config.group());
         }
     }
 

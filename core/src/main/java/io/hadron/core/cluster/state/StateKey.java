@@ -30,7 +30,8 @@ public record StateKey(Table table, String key) implements Comparable<StateKey> 
         REVOKED(13),
         SECURITY_MODES(14),
         SECURITY_LATCH(15),
-        ACCESS_VERSION(16);
+        ACCESS_VERSION(16),
+        KAFKA_GROUPS(17);
 
         private final int number;
 

@@ -6,6 +6,7 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeId;
@@ -41,6 +42,7 @@ final class Tables {
     SortedTree<ObjectId, Tombstone> tombstones = SortedTree.empty();
     SortedTree<Long, CompletedRequest> requests = SortedTree.empty();
     SortedTree<String, Managed> branches = SortedTree.empty();
+    SortedTree<String, KafkaGroupConfig> kafkaGroups = SortedTree.empty();
     SortedTree<Long, AuditRecord> audit = SortedTree.empty();
 
     SortedTree<QualifiedName, StreamInfo> streamNames = SortedTree.empty();
@@ -69,6 +71,7 @@ final class Tables {
         tombstones = from.tombstones;
         requests = from.requests;
         branches = from.branches;
+        kafkaGroups = from.kafkaGroups;
         audit = from.audit;
         streamNames = from.streamNames;
         groupNames = from.groupNames;
@@ -103,6 +106,8 @@ final class Tables {
             }
             case StateEntry.BranchEntry(Managed branch) ->
                     branches = branches.upsert(branch.branch(), branch);
+            case StateEntry.KafkaGroupEntry(KafkaGroupConfig config) ->
+                    kafkaGroups = kafkaGroups.upsert(config.group(), config);
             case StateEntry.AuditEntry(AuditRecord done) ->
                     audit = audit.upsert(done.version(), done);
         }
@@ -131,6 +136,8 @@ final class Tables {
             }
             case StateEntry.BranchEntry(Managed branch) ->
                     branches = branches.remove(branch.branch());
+            case StateEntry.KafkaGroupEntry(KafkaGroupConfig config) ->
+                    kafkaGroups = kafkaGroups.remove(config.group());
             case StateEntry.AuditEntry(AuditRecord done) -> audit = audit.remove(done.version());
         }
     }
