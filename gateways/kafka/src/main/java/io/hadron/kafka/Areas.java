@@ -1,6 +1,7 @@
 package io.hadron.kafka;
 
 import io.hadron.kafka.api.Area;
+import io.hadron.kafka.topic.TopicArea;
 import io.hadron.kafka.transaction.TransactionArea;
 import io.hadron.server.gateway.KafkaHost;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ final class Areas {
     /** The areas start in this order, and close in reverse order. */
     static List<Area> of(KafkaHost host) {
         List<Area> areas = new ArrayList<>();
+        areas.add(new TopicArea(host));
         areas.add(new TransactionArea(host));
         return areas;
     }

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * The protocol must show only the objects that the caller may view. Thread-safe.
  */
 public final class Catalog {
+    private static final long BRIEF_MS = 100;
+
     private final ApiConnection connection;
+    private volatile @Nullable Boolean caughtUp;
 
     public Catalog(ApiConnection connection) {
         this.connection = connection;
@@ -28,6 +31,30 @@ public final class Catalog {
      */
     public boolean catchUp() throws InterruptedException {
         return connection.api.handlers.fresh.catchUp();
+    }
+
+    /**
+     * As {@link #catchUp}, for a catalog that serves one request: later calls repeat the result.
+     */
+    public boolean catchUpOnce() throws InterruptedException {
+        Boolean result = caughtUp;
+        if (result == null) {
+            result = catchUp();
+            caughtUp = result;
+        }
+        return result;
+    }
+
+    /** Catches up if the cluster controller answers at once, so that a fail-over is not delayed. */
+    public void catchUpBriefly() throws InterruptedException {
+        if (connection.api.handlers.fresh.catchUp(BRIEF_MS)) {
+            caughtUp = true;
+        }
+    }
+
+    /** Returns true if this node reaches no majority. Its metadata may then name former leaders. */
+    public boolean isCutOff() {
+        return !connection.api.handlers.sight.missing().isEmpty();
     }
 
     /** Checks needs without a record in the audit trail, as for the rows of a list. */

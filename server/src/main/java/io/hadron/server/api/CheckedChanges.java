@@ -35,19 +35,40 @@ final class CheckedChanges {
     MetadataOutcome send(MetadataCommand.ApplyChangeSet command, Check check, Sender sender)
             throws RequestFailure, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE_NANOS;
-        if (turn.tryLock(PATIENCE_NANOS, TimeUnit.NANOSECONDS)) {
-            try {
-                do {
-                    MetadataOutcome outcome = sender.send(pinned(command, check.version()));
-                    if (!isOutdated(outcome)) {
-                        return outcome;
-                    }
-                } while (deadline - System.nanoTime() > 0);
-            } finally {
+        try (Turn _ = awaitTurn()) {
+            do {
+                MetadataOutcome outcome = sender.send(pinned(command, check.version()));
+                if (!isOutdated(outcome)) {
+                    return outcome;
+                }
+            } while (deadline - System.nanoTime() > 0);
+        }
+        throw keptWaiting();
+    }
+
+    /** The sole right on this node to send a pinned change. Belongs to one thread. */
+    final class Turn implements AutoCloseable {
+        void end() {
+            if (turn.isHeldByCurrentThread()) {
                 turn.unlock();
             }
         }
-        throw new RequestFailure(
+
+        @Override
+        public void close() {
+            end();
+        }
+    }
+
+    Turn awaitTurn() throws RequestFailure, InterruptedException {
+        if (!turn.tryLock(PATIENCE_NANOS, TimeUnit.NANOSECONDS)) {
+            throw keptWaiting();
+        }
+        return new Turn();
+    }
+
+    static RequestFailure keptWaiting() {
+        return new RequestFailure(
                 Failures.builder(
                                 ErrorCode.OVERLOADED,
                                 "other changes of the schema kept this one waiting")

@@ -29,9 +29,14 @@ final class FreshMetadata {
     }
 
     /** Brings this node's metadata up to date, if that takes only a moment. Returns true if so. */
- boolean catchUp() throws InterruptedException {
+    boolean catchUp() throws InterruptedException {
+        return catchUp(CATCH_UP_MS);
+    }
+
+    boolean catchUp(long timeoutMs) throws InterruptedException {
         try {
-            fresh(CATCH_UP_MS); return true;
+            fresh(timeoutMs);
+            return true;
         } catch (RequestFailure e) {
             return false;
         }

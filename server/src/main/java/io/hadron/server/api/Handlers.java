@@ -9,6 +9,7 @@ import io.hadron.proto.wire.AuditResponse;
 import io.hadron.proto.wire.NodeGroupsRequest;
 import io.hadron.proto.wire.NodeGroupsResponse;
 import io.hadron.server.audit.AuditQueue;
+import io.hadron.server.cluster.ClusterSight;
 import io.hadron.server.config.ServerConfig;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -20,6 +21,7 @@ final class Handlers {
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
     final Supplier<MetadataView> metadata;
     final FreshMetadata fresh;
+    final ClusterSight sight;
     final AuditQueue audit = new AuditQueue();
     final DoorAudit door;
     final SystemStreamUse system;
@@ -57,6 +59,7 @@ final class Handlers {
             TrafficObserver traffic) {
         Commands commands = new Commands(node.sender());
         this.metadata = metadata;
+        this.sight = node.cluster();
         this.door = new DoorAudit(audit, metadata);
         this.fresh = new FreshMetadata(node.controller());
         this.system = new SystemStreamUse(metadata, fresh, commands, watch);

@@ -96,7 +96,7 @@ final class SchemaAnswers {
     }
 
     /** The problems that the cluster controller does not look for. */
-    private List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
+    List<Problem> problems(MetadataView view, List<DesiredObject> documents) {
         List<Problem> problems = new ArrayList<>(sizes.problems(view, documents));
         problems.addAll(SystemDocuments.problems(view, documents));
         problems.addAll(KafkaAccounts.problems(view, documents));

@@ -5,16 +5,20 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.access.Target;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
-import io.hadron.server.api.access.Target;
 
 /**
  * Finds streams by the names and ids of topics. The streams of the broker and of connectors are
@@ -54,8 +58,11 @@ public final class Topics {
     }
 
     /** Returns the control group of a partition, or null if the stream has no such partition. */
-    public static @Nullable ControlGroup partition(MetadataView view, StreamInfo stream, int index) {
-        return index < 0 || index >= stream.spec().partitions() ? null : view.controlGroup(ControlGroupKind.SPC, stream.id(), index);
+    public static @Nullable ControlGroup partition(
+            MetadataView view, StreamInfo stream, int index) {
+        return index < 0 || index >= stream.spec().partitions()
+                ? null
+                : view.controlGroup(ControlGroupKind.SPC, stream.id(), index);
     }
 
     public static int leaderEpoch(long term) {
@@ -65,7 +72,31 @@ public final class Topics {
     /** Returns a right on a topic, which need not exist or have a valid name. */
     public static Needs needs(Right right, String topic) {
         KafkaNames.Scoped parts = KafkaNames.split(topic);
-        return new Needs.On(right, new Target.Named(Kind.STREAM, parts.namespace().value(), parts.name()));
+        return new Needs.On(
+                right, new Target.Named(Kind.STREAM, parts.namespace().value(), parts.name()));
+    }
+
+    /** Returns true if the cleanup policy has {@code compact}, and lacks {@code delete}. */
+    public static boolean isCompactOnly(StreamInfo stream) {
+        return TopicConfigs.of(stream).isCompactOnly();
+    }
+
+    static StreamInfo existing(MetadataView view, String topic) {
+        StreamInfo stream = find(view, topic);
+        if (stream == null) {
+            throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception();
+        }
+        return stream;
+    }
+
+    /** The streams of the broker are hidden, so their names count as unknown. */
+    static boolean isInvalid(String topic) {
+        return KafkaNames.problem(topic) != null && !KafkaNames.isSystem(topic);
+    }
+
+    static ApiException invalid(String topic) {
+        return new InvalidTopicException(
+                "topic " + Names.quoted(topic) + ": " + KafkaNames.problem(topic));
     }
 
     private static long clusterBits(MetadataView view) {

@@ -1,0 +1,65 @@
+package io.hadron.kafka.topic;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.server.config.KafkaConfig;
+import io.hadron.server.gateway.KafkaHost;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node as the configs of a broker. Debezium and Kafka Streams read the defaults of topics here.
+ * Nothing in them is secret, so every caller may read them.
+ */
+final class BrokerConfigs {
+    private BrokerConfigs() {}
+
+    /** Returns the broker's name for the default of a topic config, or null if it has none. */
+    static @Nullable String synonym(String topicConfig) {
+        return ServerTopicConfigSynonyms.TOPIC_CONFIG_SYNONYMS.get(topicConfig);
+    }
+
+    static SortedMap<String, String> defaults(MetadataView view) {
+        StreamSpec spec = TopicCreation.defaultSpec(view);
+        SortedMap<String, String> values = new TreeMap<>();
+        new TopicConfigs(spec, Labels.NONE)
+                .defaults()
+                .forEach((name, value) -> {
+                    String synonym = synonym(name);
+                    if (synonym != null) {
+                        values.put(synonym, value);
+                    }
+                });
+        values.put("num.partitions", Integer.toString(spec.partitions()));
+        values.put("default.replication.factor", Integer.toString(spec.replicas()));
+        values.put("log.retention.hours", "-1");
+        values.put("delete.topic.enable", "true");
+        values.put("log.cleaner.enable", "true");
+        return values;
+    }
+
+    static SortedMap<String, String> settings(KafkaHost host) {
+        KafkaConfig kafka = host.config().kafka();
+        SortedMap<String, String> values = new TreeMap<>();
+        values.put("broker.id", host.self().toString());
+        values.put("node.id", host.self().toString());
+        values.put("auto.create.topics.enable", Boolean.toString(kafka.autoCreate()));
+        values.put(
+                "transaction.max.timeout.ms",
+                Long.toString(kafka.maxTransactionTimeout().toMillis()));
+        values.put(
+                "offsets.retention.minutes", Long.toString(kafka.offsetsRetention().toMinutes()));
+        values.put(
+                "group.initial.rebalance.delay.ms",
+                Long.toString(kafka.initialRebalanceDelay().toMillis()));
+        Node self = Brokers.find(host.metadata(), host.self());
+        if (self != null && self.hasRack()) {
+            values.put("broker.rack", self.rack());
+        }
+        return values;
+    }
+}

@@ -1,0 +1,179 @@
+package io.hadron.kafka.topic;
+
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.placement.Placement;
+import io.hadron.core.model.KafkaNames;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.kafka.api.Exchange;
+import io.hadron.server.api.AdminOperations;
+import io.hadron.server.api.Catalog;
+import io.hadron.server.api.access.Right;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
+import org.apache.kafka.common.requests.CreateTopicsResponse;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+
+/** Answers CreateTopics, and creates the topics that a Metadata request names. Blocks. */
+record TopicCreation(long largestRecord) {
+    /** Bounds the memory of an answer, which lists all configs of each topic. */
+    static final int MAX_TOPICS = 10_000;
+
+    /** Tools would read a stream of such a name as Kafka's own log. */
+    private static final Set<String> RESERVED =
+            Set.of(
+                    "__cluster_metadata",
+                    "__consumer_offsets",
+                    "__transaction_state",
+                    "__share_group_state");
+
+    /** Returns the spec of a topic for which a client has chosen nothing. */
+    static StreamSpec defaultSpec(MetadataView view) {
+        return StreamSpec.standard().withReplicas(Placement.defaultReplicas(view));
+    }
+
+    void handle(Exchange<CreateTopicsRequest> exchange) throws InterruptedException {
+        CreateTopicsRequestData request = exchange.request().data();
+        if (request.topics().size() > MAX_TOPICS) {
+            throw new PolicyViolationException("a request may create " + MAX_TOPICS + " topics");
+        }
+        Catalog catalog = new Catalog(exchange.door());
+        Set<String> repeated = Refusals.repeated(request.topics(), CreatableTopic::name);
+        Map<String, ObjectEdit> edits = new LinkedHashMap<>();
+        for (CreatableTopic topic : request.topics()) {
+            edits.put(
+                    topic.name(),
+                    edit(catalog, topic)
+                            .invalidIf(repeated.contains(topic.name()), TopicChanges.NAMED_TWICE));
+        }
+        ObjectEdit.run(exchange.door(), edits.values(), request.validateOnly());
+        CreateTopicsResponseData response = new CreateTopicsResponseData();
+        edits.forEach((name, edit) ->
+                response.topics()
+                        .add(result(catalog.view(), request.topics().find(name), edit.error())));
+        exchange.answer(new CreateTopicsResponse(response));
+    }
+
+    ObjectEdit withDefaults(Catalog catalog, String name) throws InterruptedException {
+        return edit(
+                catalog,
+                new CreatableTopic()
+                        .setName(name)
+                        .setNumPartitions(-1)
+                        .setReplicationFactor((short) -1));
+    }
+
+    /** Returns false if no automatic creation can succeed. */
+    static boolean isPossible(MetadataView view, String topic) {
+        QualifiedName name = KafkaNames.stream(topic);
+        return name != null
+                && view.namespace(name.namespace()) != null
+                && !RESERVED.contains(topic);
+    }
+
+    private ObjectEdit edit(Catalog catalog, CreatableTopic topic) throws InterruptedException {
+        ObjectEdit.Rule rule =
+                view -> {
+                    QualifiedName name = freeName(view, topic.name());
+                    return ObjectEdit.put(wanted(view, topic).document(name));
+                };
+        return ObjectEdit.ofTopic(Errors.INVALID_CONFIG, rule)
+                .needing(
+                        catalog,
+                        AdminOperations.APPLY.name(),
+                        Topics.needs(Right.MANAGE, topic.name()));
+    }
+
+    private static QualifiedName freeName(MetadataView view, String topic) {
+        QualifiedName name = KafkaNames.stream(topic);
+        if (name == null) {
+            throw Topics.invalid(topic);
+        }
+        if (view.stream(name) != null) {
+            throw new TopicExistsException("topic " + topic + " already exists");
+        }
+        if (RESERVED.contains(topic)) {
+            throw new InvalidRequestException("the name " + topic + " is reserved");
+        }
+        return name;
+    }
+
+    private TopicConfigs wanted(MetadataView view, CreatableTopic topic) {
+        Map<String, String> configs = new TreeMap<>();
+        topic.configs()
+                .forEach(config ->
+                        configs.put(
+                                config.name(),
+                                TopicConfigs.KEYS.checked(config.name(), config.value())));
+        int partitions = topic.numPartitions();
+        int replicas = topic.replicationFactor();
+        if (!topic.assignments().isEmpty()) {
+            throw partitions == -1 && replicas == -1
+                    ? TopicChanges.manualAssignment()
+                    : new InvalidRequestException(
+                            "an assignment needs -1 for partitions and replicas");
+        }
+        StreamSpec spec = defaultSpec(view);
+        if (replicas != -1) {
+            if (replicas < 1 || replicas > StreamSpec.MAX_REPLICAS) {
+                throw new InvalidReplicationFactorException(
+                        "the replication factor must be 1 to "
+                                + StreamSpec.MAX_REPLICAS
+                                + ", or -1 for the default");
+            }
+            spec = spec.withReplicas(replicas);
+        }
+        if (partitions != -1) {
+            spec = TopicChanges.withPartitions(spec, partitions);
+        }
+        return new TopicConfigs(spec, Labels.NONE).with(configs, largestRecord);
+    }
+
+    private CreatableTopicResult result(MetadataView view, CreatableTopic topic, ApiError error) {
+        CreatableTopicResult result =
+                new CreatableTopicResult()
+                        .setName(topic.name())
+                        .setErrorCode(error.error().code())
+                        .setErrorMessage(error.message());
+        if (error.isFailure()) {
+            return result;
+        }
+        StreamInfo stream = Topics.find(view, topic.name());
+        TopicConfigs configs = stream == null ? wanted(view, topic) : TopicConfigs.of(stream);
+        Map<String, String> explicit = configs.explicit();
+        Map<String, String> all = configs.defaults();
+        all.putAll(explicit);
+        all.forEach((name, value) -> {
+            ConfigSource source =
+                    explicit.containsKey(name)
+                            ? ConfigSource.TOPIC_CONFIG
+                            : ConfigSource.DEFAULT_CONFIG;
+            result.configs()
+                    .add(
+                            new CreatableTopicConfigs()
+                                    .setName(name)
+                                    .setValue(value)
+                                    .setConfigSource(source.id()));
+        });
+        return result.setTopicId(stream == null ? Uuid.ZERO_UUID : Topics.id(view, stream))
+                .setNumPartitions(configs.spec().partitions())
+                .setReplicationFactor((short) configs.spec().replicas());
+    }
+}
