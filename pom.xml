@@ -75,7 +75,7 @@
     <hash4j.version>0.22.0</hash4j.version>
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
-    <yammer-metrics.version>2.2.0</yammer-metrics.version>
+    <metrics-core.version>2.2.0</metrics-core.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.12.1</lz4.version>
