@@ -44,6 +44,7 @@ final class BatchChecks {
     private static final class Tools {
         final BatchCodec codec = new BatchCodec();
         final Map<Integer, BatchValidator> byRecordLimit = new HashMap<>();
+final Map<Integer, BatchValidator> foreignByRecordLimit = new HashMap<>();
     }
 
     private final LimitsConfig node;
@@ -82,16 +83,16 @@ final class BatchChecks {
      * @param streamRecordBytes the stream's limit for a record; the node's limit applies, too
      */
     BatchInfo check(ByteBuffer bytes, int streamRecordBytes) throws RequestFailure {
-        BatchValidator validator =
-                tools.get()
-                        .byRecordLimit
+        return check(bytes, streamRecordBytes, BatchOrigin.CLIENT); }
+
+BatchInfo check(ByteBuffer bytes, int streamRecordBytes, BatchOrigin origin) throws RequestFailure {
+Tools own = tools.get();
+BatchValidator validator = (origin == BatchOrigin.FOREIGN ? own.foreignByRecordLimit : own.byRecordLimit)
                         .computeIfAbsent(
                                 Math.min(streamRecordBytes, node.recordBytes()),
                                 limit ->
                                         new BatchValidator(
-                                                tools.get().codec,
-                                                limits(limit),
-                                                BatchOrigin.CLIENT));
+                                                own.codec, limits(limit), origin));
         return switch (validator.validate(bytes, 0)) {
             case BatchOutcome.Valid valid -> {
                 checkTime(valid.first().maxTimestamp());

@@ -24,10 +24,10 @@ final class ProduceRequests {
     private static final int MAX_TIMEOUT_MS = 600_000;
     private static final int DEFAULT_TIMEOUT_MS = 30_000;
 
-    private final PartitionLookup lookup;
-    private final BatchChecks checks;
-    private final OldRecords oldRecords;
-    private final TrafficObserver traffic;
+    final PartitionLookup lookup;
+    final BatchChecks checks;
+    final OldRecords oldRecords;
+    final TrafficObserver traffic;
 
     ProduceRequests(PartitionLookup lookup, BatchChecks checks, TrafficObserver traffic) {
         this.lookup = lookup;
@@ -60,20 +60,23 @@ final class ProduceRequests {
                     "a batch of a transaction must be sent on its channel");
         }
         oldRecords.check(partition.place(), batch.maxTimestampMs(), header.getPartitions() != 0);
-        int timeout = header.getTimeoutMs() == 0 ? DEFAULT_TIMEOUT_MS : header.getTimeoutMs();
+        
         ProduceCall append =
                 new ProduceCall(
                         batch,
                         header.getPartitions(),
                         payload,
                         level(header.getAcks()),
-                        Math.clamp(timeout, 1, MAX_TIMEOUT_MS),
+                        timeoutMs(header.getTimeoutMs()),
                         new ProduceResponder(call.reply(), batch, received, header.getKnowsIds()),
                         call.input()::release);
         partition.shard().executeHere(() -> partition.produce(append));
     }
 
-    private final class ProduceResponder implements ProduceAnswer {
+    /** Bounds the time limit of a request; 0 asks for the default. */
+static int timeoutMs(int asked) { return asked == 0 ? DEFAULT_TIMEOUT_MS : Math.clamp(asked, 1, MAX_TIMEOUT_MS); }
+
+private final class ProduceResponder implements ProduceAnswer {
         private final Reply<ProduceResponse> reply;
         private final BatchInfo batch;
         private final long receivedNanos;
