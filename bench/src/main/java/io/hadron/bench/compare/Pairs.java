@@ -29,10 +29,14 @@ record Pairs(Step step, Loads base, Loads other) {
             Variant other,
             int warmPairs,
             int pairs) {
-        List<Loads> both =
-                List.of(new Loads(base, new ArrayList<>()), new Loads(other, new ArrayList<>()));
+        List<Loads> both = inTurns(runner, step, List.of(base, other), warmPairs, pairs);
+return new Pairs(step, both.get(0), both.get(1)); }
+
+/** Runs any number of variants, forwards and backwards in turns. */
+static List<Loads> inTurns(BiFunction<Step, Variant, Measurement> runner, Step step, List<Variant> variants, int warmPairs, int pairs) {
+List<Loads> all = variants.stream().map(it -> new Loads(it, new ArrayList<>())).toList();
         for (int pair = -warmPairs; pair < pairs; pair++) {
-            for (Loads loads : pair % 2 == 0 ? both : both.reversed()) {
+            for (Loads loads : pair % 2 == 0 ? all : all.reversed()) {
                 Measurement load = runner.apply(step, loads.variant());
                 if (!load.result().sound()) {
                     throw new IllegalStateException("a load has failed: " + load.result());
@@ -52,7 +56,7 @@ record Pairs(Step step, Loads base, Loads other) {
                 }
             }
         }
-        return new Pairs(step, both.getFirst(), both.getLast());
+        return all;
     }
 
     /** Adds the step's figure and the processor times. Returns the median ratio of that figure. */
@@ -85,7 +89,12 @@ record Pairs(Step step, Loads base, Loads other) {
         return ratio;
     }
 
-    private double compare(
+    /** Adds the brokers' processor times, and holds their ratio against the step's bar for them. */
+void reportCpu(Findings findings) {
+compare(findings, "broker CPU against " + base.variant().name(), Measurement::brokerCpuSecondsPerMillion, step.cpu());
+}
+
+private double compare(
             Findings findings, String unit, ToDoubleFunction<Measurement> value, Bar bar) {
         String name = step.id() + ": " + unit + ", ";
         List<Double> ofBase = base.values(value);
