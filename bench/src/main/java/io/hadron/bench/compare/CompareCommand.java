@@ -46,15 +46,24 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     /** The clients that can load Hadron. */
-enum Client { HADRON, KAFKA }
+    enum Client {
+        HADRON,
+        KAFKA
+    }
 
-@Option(names = "--client", defaultValue = "hadron", description = "hadron, or kafka for Kafka's Java client against both brokers, on one node with fsync (${DEFAULT-VALUE}).")
-Client client = Client.HADRON;
+    @Option(
+            names = "--client",
+            defaultValue = "hadron",
+            description =
+                    "hadron, or kafka for Kafka's Java client against both brokers, on one node with fsync (${DEFAULT-VALUE}).")
+    Client client = Client.HADRON;
 
-@Option(names = "--warm-rounds", description = "With --client kafka: runs before the measured ones (${DEFAULT-VALUE}).")
-int warmRounds = 2;
+    @Option(
+            names = "--warm-rounds",
+            description = "With --client kafka: runs before the measured ones (${DEFAULT-VALUE}).")
+    int warmRounds = 2;
 
-@Option(names = "--quick", description = "Use smaller loads, and 3 runs of each instead of 5.")
+    @Option(names = "--quick", description = "Use smaller loads, and 3 runs of each instead of 5.")
     boolean quick;
 
     @Option(
@@ -141,8 +150,10 @@ int warmRounds = 2;
                         !coldPages,
                         work);
         try {
-            if (client == Client.KAFKA) { return withKafkaClient(home, script, settings) ? OK : FAILED; }
-Report result = compare(home, script, settings);
+            if (client == Client.KAFKA) {
+                return withKafkaClient(home, script, settings) ? OK : FAILED;
+            }
+            Report result = compare(home, script, settings);
             System.out.println(
                     switch (form) {
                         case TABLE -> result.table();
@@ -158,19 +169,33 @@ Report result = compare(home, script, settings);
     }
 
     private boolean withKafkaClient(Path home, Path script, Comparison.Settings settings) {
-if (nodes != 1 || skip != null || report != null || loads != Series.MOST) {
-throw new ParameterException(spec.commandLine(), "--client kafka does not go with --nodes 3, --skip, --report or --loads"); }
-if (warmRounds < 0) { throw new ParameterException(spec.commandLine(), "--warm-rounds must be at least 0"); }
-List<Step> steps = new KafkaClientSteps(quick).all().stream().filter(step -> wanted(step.id())).toList();
-if (steps.isEmpty()) { throw new ParameterException(spec.commandLine(), "--only matches no measurement; try produce, consume, tx or latency"); }
-Findings findings = new Findings(form == ReportForm.JSON ? System.err : System.out);
-try (var comparison = new KafkaClientComparison(settings, findings)) {
-comparison.run(script, KafkaLauncher.resolve(home, 1), steps, warmRounds); }
-if (form == ReportForm.JSON) { System.out.println(Json.pretty(findings.summary())); }
-return findings.holds();
-}
+        if (nodes != 1 || skip != null || report != null || loads != Series.MOST) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--client kafka does not go with --nodes 3, --skip, --report or --loads");
+        }
+        if (warmRounds < 0) {
+            throw new ParameterException(spec.commandLine(), "--warm-rounds must be at least 0");
+        }
+        List<Step> steps =
+                new KafkaClientSteps(quick)
+                        .all().stream().filter(step -> wanted(step.id())).toList();
+        if (steps.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--only matches no measurement; try produce, consume, tx or latency");
+        }
+        Findings findings = new Findings(form == ReportForm.JSON ? System.err : System.out);
+        try (var comparison = new KafkaClientComparison(settings, findings)) {
+            comparison.run(script, KafkaLauncher.resolve(home, 1), steps, warmRounds);
+        }
+        if (form == ReportForm.JSON) {
+            System.out.println(Json.pretty(findings.summary()));
+        }
+        return findings.holds();
+    }
 
-private Report compare(Path home, Path script, Comparison.Settings settings) {
+    private Report compare(Path home, Path script, Comparison.Settings settings) {
         List<Session> sessions = sessions();
         HostInfo host = HostInfo.look(settings.work());
         KafkaLauncher kafka = skip == Side.KAFKA ? null : KafkaLauncher.resolve(home, nodes);

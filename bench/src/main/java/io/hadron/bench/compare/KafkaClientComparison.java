@@ -1,13 +1,15 @@
 package io.hadron.bench.compare;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
+
 /**
- * Runs Kafka's Java client against Kafka and Hadron, both with fsync. A second Hadron node gets the same loads from Hadron's client. The three brokers stay up, and their loads take turns.
+ * Runs Kafka's Java client against Kafka and Hadron, both with fsync. A second Hadron node gets the
+ * same loads from Hadron's client. The three brokers stay up, and their loads take turns.
  */
 final class KafkaClientComparison implements AutoCloseable {
     private final Comparison.Settings settings;
@@ -32,9 +34,11 @@ final class KafkaClientComparison implements AutoCloseable {
             }
             boolean withNative = !(step.cpu() instanceof Bar.None);
             // The listener is in the middle, so each of its loads has both partners as neighbours.
-            List<Variant> variants = withNative ? List.of(kafka, listener, own) : List.of(kafka, listener);
+            List<Variant> variants =
+                    withNative ? List.of(kafka, listener, own) : List.of(kafka, listener);
             try {
-                List<Pairs.Loads> loads = Pairs.inTurns(this::load, step, variants, warmRounds, settings.rounds());
+                List<Pairs.Loads> loads =
+                        Pairs.inTurns(this::load, step, variants, warmRounds, settings.rounds());
                 new Pairs(step, loads.get(0), loads.get(1)).report(findings);
                 if (withNative) {
                     new Pairs(step, loads.get(2), loads.get(1)).reportCpu(findings);

@@ -1,7 +1,11 @@
 package io.hadron.bench.compare;
 
 import java.util.List;
-/** The loads of {@code compare --client kafka}. A step with a bar for CPU time also runs on the native path. */
+
+/**
+ * The loads of {@code compare --client kafka}. A step with a bar for CPU time also runs on the
+ * native path.
+ */
 record KafkaClientSteps(boolean quick) {
     private static final Bar NEAR_NATIVE = new Bar.ValueAtMost(1.15);
     private static final int RATE = 5_000;
@@ -20,25 +24,59 @@ record KafkaClientSteps(boolean quick) {
     }
 
     private Step produce(String batch) {
-        return step("produce-" + batch, Metric.MIB_PER_SECOND, new Bar.RatioAtLeast(1.5), List.of(),
-                "produce --verify --batch-size " + batch + " --records " + records() + " --warmup " + records() / 2).withCpu(NEAR_NATIVE);
+        return step(
+                        "produce-" + batch,
+                        Metric.MIB_PER_SECOND,
+                        new Bar.RatioAtLeast(1.5),
+                        List.of(),
+                        "produce --verify --batch-size "
+                                + batch
+                                + " --records "
+                                + records()
+                                + " --warmup "
+                                + records() / 2)
+                .withCpu(NEAR_NATIVE);
     }
 
     private Step consume() {
         int records = 2 * records();
-        return step("consume", Metric.MIB_PER_SECOND, new Bar.RatioAtLeast(0.9), List.of("produce", "--records", Integer.toString(records)),
-                "consume --ack batch --records " + records + " --warmup " + records).withCpu(NEAR_NATIVE);
+        return step(
+                        "consume",
+                        Metric.MIB_PER_SECOND,
+                        new Bar.RatioAtLeast(0.9),
+                        List.of("produce", "--records", Integer.toString(records)),
+                        "consume --ack batch --records " + records + " --warmup " + records)
+                .withCpu(NEAR_NATIVE);
     }
 
     private Step transactions() {
         int records = 4_000 * seconds();
-        return step("tx-move-32", Metric.RECORDS_PER_SECOND, new Bar.RatioAtLeast(2), List.of(),
-                "transact --clients 32 --records " + records + " --warmup " + records + " --time-limit " + seconds() + "s");
+        return step(
+                "tx-move-32",
+                Metric.RECORDS_PER_SECOND,
+                new Bar.RatioAtLeast(2),
+                List.of(),
+                "transact --clients 32 --records "
+                        + records
+                        + " --warmup "
+                        + records
+                        + " --time-limit "
+                        + seconds()
+                        + "s");
     }
 
     private Step latency() {
-        return step("latency-" + RATE, Metric.P99_MS, new Bar.RatioAtMost(1), List.of(),
-                "produce --verify --rate " + RATE + " --records " + RATE * seconds() + " --warmup " + 2 * RATE);
+        return step(
+                "latency-" + RATE,
+                Metric.P99_MS,
+                new Bar.RatioAtMost(1),
+                List.of(),
+                "produce --verify --rate "
+                        + RATE
+                        + " --records "
+                        + RATE * seconds()
+                        + " --warmup "
+                        + 2 * RATE);
     }
 
     private static Step step(String id, Metric metric, Bar bar, List<String> filler, String line) {

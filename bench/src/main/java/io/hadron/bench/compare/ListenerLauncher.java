@@ -1,9 +1,10 @@
 package io.hadron.bench.compare;
 
-import java.util.List;
 import io.hadron.launch.LocalPorts;
-import java.util.Map;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
 /** Starts one Hadron node with its Kafka listener, and gives it the very loads that Kafka gets. */
 record ListenerLauncher(Path script, KafkaLauncher kafka) implements Launcher {
     @Override
@@ -19,8 +20,17 @@ record ListenerLauncher(Path script, KafkaLauncher kafka) implements Launcher {
     @Override
     public Broker start(Path dir, boolean fsync) {
         int port = LocalPorts.free();
-        Map<String, String> listener = Map.of("HADRON_KAFKA_ENABLED", "true", "HADRON_KAFKA_PORT", Integer.toString(port), "HADRON_KAFKA_INITIAL_REBALANCE_DELAY", "0s");
-        return new HadronLauncher(script, "", 1, listener).start(dir, fsync).at("127.0.0.1:" + port);
+        Map<String, String> listener =
+                Map.of(
+                        "HADRON_KAFKA_ENABLED",
+                        "true",
+                        "HADRON_KAFKA_PORT",
+                        Integer.toString(port),
+                        "HADRON_KAFKA_INITIAL_REBALANCE_DELAY",
+                        "0s");
+        return new HadronLauncher(script, "", 1, listener)
+                .start(dir, fsync)
+                .at("127.0.0.1:" + port);
     }
 
     @Override

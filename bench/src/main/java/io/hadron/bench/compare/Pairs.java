@@ -30,11 +30,17 @@ record Pairs(Step step, Loads base, Loads other) {
             int warmPairs,
             int pairs) {
         List<Loads> both = inTurns(runner, step, List.of(base, other), warmPairs, pairs);
-return new Pairs(step, both.get(0), both.get(1)); }
+        return new Pairs(step, both.get(0), both.get(1));
+    }
 
-/** Runs any number of variants, forwards and backwards in turns. */
-static List<Loads> inTurns(BiFunction<Step, Variant, Measurement> runner, Step step, List<Variant> variants, int warmPairs, int pairs) {
-List<Loads> all = variants.stream().map(it -> new Loads(it, new ArrayList<>())).toList();
+    /** Runs any number of variants, forwards and backwards in turns. */
+    static List<Loads> inTurns(
+            BiFunction<Step, Variant, Measurement> runner,
+            Step step,
+            List<Variant> variants,
+            int warmPairs,
+            int pairs) {
+        List<Loads> all = variants.stream().map(it -> new Loads(it, new ArrayList<>())).toList();
         for (int pair = -warmPairs; pair < pairs; pair++) {
             for (Loads loads : pair % 2 == 0 ? all : all.reversed()) {
                 Measurement load = runner.apply(step, loads.variant());
@@ -90,11 +96,15 @@ List<Loads> all = variants.stream().map(it -> new Loads(it, new ArrayList<>())).
     }
 
     /** Adds the brokers' processor times, and holds their ratio against the step's bar for them. */
-void reportCpu(Findings findings) {
-compare(findings, "broker CPU against " + base.variant().name(), Measurement::brokerCpuSecondsPerMillion, step.cpu());
-}
+    void reportCpu(Findings findings) {
+        compare(
+                findings,
+                "broker CPU against " + base.variant().name(),
+                Measurement::brokerCpuSecondsPerMillion,
+                step.cpu());
+    }
 
-private double compare(
+    private double compare(
             Findings findings, String unit, ToDoubleFunction<Measurement> value, Bar bar) {
         String name = step.id() + ": " + unit + ", ";
         List<Double> ofBase = base.values(value);

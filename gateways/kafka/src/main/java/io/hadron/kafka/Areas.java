@@ -1,6 +1,7 @@
 package io.hadron.kafka;
 
 import io.hadron.kafka.api.Area;
+import io.hadron.kafka.records.RecordsArea;
 import io.hadron.kafka.topic.TopicArea;
 import io.hadron.kafka.transaction.TransactionArea;
 import io.hadron.server.gateway.KafkaHost;
@@ -16,6 +17,7 @@ final class Areas {
         List<Area> areas = new ArrayList<>();
         areas.add(new TopicArea(host));
         areas.add(new TransactionArea(host));
+        areas.add(new RecordsArea());
         return areas;
     }
 }

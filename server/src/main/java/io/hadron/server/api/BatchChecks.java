@@ -44,7 +44,7 @@ final class BatchChecks {
     private static final class Tools {
         final BatchCodec codec = new BatchCodec();
         final Map<Integer, BatchValidator> byRecordLimit = new HashMap<>();
-final Map<Integer, BatchValidator> foreignByRecordLimit = new HashMap<>();
+        final Map<Integer, BatchValidator> foreignByRecordLimit = new HashMap<>();
     }
 
     private final LimitsConfig node;
@@ -83,16 +83,17 @@ final Map<Integer, BatchValidator> foreignByRecordLimit = new HashMap<>();
      * @param streamRecordBytes the stream's limit for a record; the node's limit applies, too
      */
     BatchInfo check(ByteBuffer bytes, int streamRecordBytes) throws RequestFailure {
-        return check(bytes, streamRecordBytes, BatchOrigin.CLIENT); }
+        return check(bytes, streamRecordBytes, BatchOrigin.CLIENT);
+    }
 
-BatchInfo check(ByteBuffer bytes, int streamRecordBytes, BatchOrigin origin) throws RequestFailure {
-Tools own = tools.get();
-BatchValidator validator = (origin == BatchOrigin.FOREIGN ? own.foreignByRecordLimit : own.byRecordLimit)
+    BatchInfo check(ByteBuffer bytes, int streamRecordBytes, BatchOrigin origin)
+            throws RequestFailure {
+        Tools own = tools.get();
+        BatchValidator validator =
+                (origin == BatchOrigin.FOREIGN ? own.foreignByRecordLimit : own.byRecordLimit)
                         .computeIfAbsent(
                                 Math.min(streamRecordBytes, node.recordBytes()),
-                                limit ->
-                                        new BatchValidator(
-                                                own.codec, limits(limit), origin));
+                                limit -> new BatchValidator(own.codec, limits(limit), origin));
         return switch (validator.validate(bytes, 0)) {
             case BatchOutcome.Valid valid -> {
                 checkTime(valid.first().maxTimestamp());

@@ -1,37 +1,38 @@
 package io.hadron.server.api;
 
-import io.hadron.core.partition.AckLevel;
-import io.hadron.core.partition.AppendRefusal;
-import java.util.ArrayList;
-import io.hadron.core.partition.BatchInfo;
-import io.hadron.proto.batch.BatchOrigin;
-import io.hadron.proto.batch.BatchReader;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.BatchRecords;
-import io.hadron.proto.batch.BatchView;
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import io.hadron.proto.ErrorCode;
-import io.hadron.proto.wire.Failure;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import io.hadron.server.api.access.Needs;
-import org.jspecify.annotations.Nullable;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
-import io.hadron.proto.batch.RecordTime;
-import io.hadron.control.session.Reply;
-import io.hadron.proto.batch.ReservedHeaders;
-import io.hadron.server.api.access.Right;
-import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.StreamController;
-import io.hadron.core.model.StreamSpec;
 import io.hadron.control.stream.TransactionClaim;
-import io.hadron.control.session.Payload;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.partition.AckLevel;
+import io.hadron.core.partition.AppendRefusal;
+import io.hadron.core.partition.BatchInfo;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchOrigin;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.RecordTime;
+import io.hadron.proto.batch.ReservedHeaders;
+import io.hadron.proto.wire.Failure;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The door for one request of another protocol, with batches for many partitions. The batches of a shard reach it as one task, so they share a write. One thread; no method blocks.
+ * The door for one request of another protocol, with batches for many partitions. The batches of a
+ * shard reach it as one task, so they share a write. One thread; no method blocks.
  */
 public final class PartitionWrites {
     private final ApiConnection connection;
@@ -53,7 +54,11 @@ public final class PartitionWrites {
      * @param timeoutMs 0 asks for the default
      * @param claim for transactional batches; the protocol has checked the right to its id
      */
-    public PartitionWrites(ApiConnection connection, AckLevel acks, int timeoutMs, @Nullable TransactionClaim claim) {
+    public PartitionWrites(
+            ApiConnection connection,
+            AckLevel acks,
+            int timeoutMs,
+            @Nullable TransactionClaim claim) {
         this.connection = connection;
         this.node = connection.api.handlers.produce;
         this.acks = acks;
@@ -69,11 +74,20 @@ public final class PartitionWrites {
     public void add(long group, Payload payload, Runnable release, Reply<Written> reply) {
         Reply<Written> paced = connection.quota().publish(payload.size(), reply);
         try {
-            connection.checkpoint.require(DataOperations.PRODUCE.name(), group, Needs.partition(Right.PUBLISH, group));
+            connection.checkpoint.require(
+                    DataOperations.PRODUCE.name(), group, Needs.partition(Right.PUBLISH, group));
             StreamController partition = node.lookup.partition(group);
             BatchInfo batch = check(partition, payload.bytes());
-            ProduceCall call = new ProduceCall(batch, payload, acks, timeoutMs, new Responder(partition, batch, paced), release);
-            appends.computeIfAbsent(partition.shard(), _ -> new ArrayList<>()).add(() -> partition.produce(call));
+            ProduceCall call =
+                    new ProduceCall(
+                            batch,
+                            payload,
+                            acks,
+                            timeoutMs,
+                            new Responder(partition, batch, paced),
+                            release);
+            appends.computeIfAbsent(partition.shard(), _ -> new ArrayList<>())
+                    .add(() -> partition.produce(call));
         } catch (RequestFailure e) {
             release.run();
             paced.fail(e.failure());
@@ -90,11 +104,16 @@ public final class PartitionWrites {
         StreamSpec spec = partition.spec();
         PartitionLookup.requireWritable(place);
         if (spec.dedupe() != null) {
-            throw new RequestFailure(ErrorCode.INVALID_NAME, place.name() + " is an OutTable stream, which answers for each record; publish with Hadron's client or over HTTP");
+            throw new RequestFailure(
+                    ErrorCode.INVALID_NAME,
+                    place.name()
+                            + " is an OutTable stream, which answers for each record; publish with Hadron's client or over HTTP");
         }
         BatchInfo batch = node.checks.check(bytes, partition.maxRecordBytes(), BatchOrigin.FOREIGN);
         if (batch.transactional() && (claim == null || !batch.isKafkaIntent())) {
-            throw new RequestFailure(ErrorCode.INVALID_BATCH, "producer id " + batch.producerId() + " belongs to no transactional id");
+            throw new RequestFailure(
+                    ErrorCode.INVALID_BATCH,
+                    "producer id " + batch.producerId() + " belongs to no transactional id");
         }
         BatchChecks.checkKeys(bytes, place, spec);
         node.oldRecords.check(place, batch.maxTimestampMs(), true);
@@ -103,7 +122,8 @@ public final class PartitionWrites {
     }
 
     /** Hadron's own client makes this check before it sends. */
-    private static void checkDelays(BatchView batch, @Nullable Duration retention) throws RequestFailure {
+    private static void checkDelays(BatchView batch, @Nullable Duration retention)
+            throws RequestFailure {
         if (!batch.hasDelays()) {
             return;
         }
@@ -112,7 +132,14 @@ public final class PartitionWrites {
         BatchReader records = BatchRecords.open(batch);
         while (records.next()) {
             ByteBuffer due = records.record().header(ReservedHeaders.DELIVER_AT);
-            String problem = due == null ? null : RecordTime.problemOfDelay(ReservedHeaders.number(due), records.record().timestamp(), retentionMs, nowMs);
+            String problem =
+                    due == null
+                            ? null
+                            : RecordTime.problemOfDelay(
+                                    ReservedHeaders.number(due),
+                                    records.record().timestamp(),
+                                    retentionMs,
+                                    nowMs);
             if (problem != null) {
                 throw new RequestFailure(ErrorCode.INVALID_BATCH, problem);
             }
@@ -135,7 +162,8 @@ public final class PartitionWrites {
             if (duplicate) {
                 node.traffic.duplicate();
             }
-            node.traffic.produced(batch.count(), batch.sizeBytes(), System.nanoTime() - receivedNanos);
+            node.traffic.produced(
+                    batch.count(), batch.sizeBytes(), System.nanoTime() - receivedNanos);
             reply.answer(new Written.Stored(baseOffset, partition.log().lowMark()));
         }
 

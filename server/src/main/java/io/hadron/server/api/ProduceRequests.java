@@ -60,7 +60,7 @@ final class ProduceRequests {
                     "a batch of a transaction must be sent on its channel");
         }
         oldRecords.check(partition.place(), batch.maxTimestampMs(), header.getPartitions() != 0);
-        
+
         ProduceCall append =
                 new ProduceCall(
                         batch,
@@ -74,9 +74,11 @@ final class ProduceRequests {
     }
 
     /** Bounds the time limit of a request; 0 asks for the default. */
-static int timeoutMs(int asked) { return asked == 0 ? DEFAULT_TIMEOUT_MS : Math.clamp(asked, 1, MAX_TIMEOUT_MS); }
+    static int timeoutMs(int asked) {
+        return asked == 0 ? DEFAULT_TIMEOUT_MS : Math.clamp(asked, 1, MAX_TIMEOUT_MS);
+    }
 
-private final class ProduceResponder implements ProduceAnswer {
+    private final class ProduceResponder implements ProduceAnswer {
         private final Reply<ProduceResponse> reply;
         private final BatchInfo batch;
         private final long receivedNanos;

@@ -1,0 +1,115 @@
+package io.hadron.kafka.records;
+
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.control.stream.OffsetQuestion;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.kafka.api.Exchange;
+import io.hadron.kafka.api.KafkaErrors;
+import io.hadron.kafka.records.Targets.Target;
+import io.hadron.kafka.topic.Topics;
+import io.hadron.proto.wire.TrimRequest;
+import io.hadron.proto.wire.TrimResponse;
+import io.hadron.server.api.AdminOperations;
+import io.hadron.server.api.Input;
+import io.hadron.server.api.access.Right;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DeleteRecordsRequest;
+import org.apache.kafka.common.requests.DeleteRecordsResponse;
+
+/**
+ * One DeleteRecords request, on a virtual thread. Only whole batches are deleted, and none from an
+ * open transaction on, so the low watermark of the answer can be below the requested offset.
+ */
+record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
+    private static final long PATIENCE_SECONDS = 30;
+
+    static void handle(Exchange<DeleteRecordsRequest> exchange) throws InterruptedException {
+        Targets targets = new Targets(exchange.door(), AdminOperations.TRIM.name(), Right.MANAGE);
+        new DeleteRecords(exchange, targets.again(targets.catalog().catchUp())).run();
+    }
+
+    private void run() throws InterruptedException {
+        var response = new DeleteRecordsResponseData();
+        for (var topic : exchange.request().data().topics()) {
+            var answers = new DeleteRecordsTopicResult().setName(topic.name());
+            response.topics().add(answers);
+            IntFunction<Target> finder = targets.topic(topic.name());
+            for (var asked : topic.partitions()) {
+                var answer =
+                        new DeleteRecordsPartitionResult()
+                                .setPartitionIndex(asked.partitionIndex());
+                try {
+                    answer.setLowWatermark(
+                            delete(
+                                    topic.name(),
+                                    finder.apply(asked.partitionIndex()),
+                                    asked.offset()));
+                } catch (ApiException e) {
+                    answer.setLowWatermark(DeleteRecordsResponse.INVALID_LOW_WATERMARK)
+                            .setErrorCode(Errors.forException(e).code());
+                }
+                answers.partitions().add(answer);
+            }
+        }
+        exchange.answer(new DeleteRecordsResponse(response));
+    }
+
+    /** Returns the new first offset. */
+    private long delete(String topic, Target target, long offset) throws InterruptedException {
+        target.error().maybeThrow();
+        StreamInfo stream = Topics.find(targets.catalog().view(), topic);
+        if (stream != null
+                && stream.spec().retention().compact()
+                && stream.spec().retention().time() == null) {
+            throw Errors.POLICY_VIOLATION.exception();
+        }
+        long end = ask(target, new OffsetQuestion.End(false));
+        long before = offset == DeleteRecordsRequest.HIGH_WATERMARK ? end : offset;
+        if (before < 0 || before > end) {
+            throw Errors.OFFSET_OUT_OF_RANGE.exception();
+        }
+        long start = ask(target, new OffsetQuestion.Start());
+        if (before <= start) {
+            return start; // Kafka Streams asks at every commit, which would fill the audit trail
+        }
+        TrimRequest trim =
+                TrimRequest.newBuilder().setGroup(target.group()).setBefore(before).build();
+        TrimResponse trimmed =
+                await(reply -> exchange.door().call(AdminOperations.TRIM, Input.of(trim), reply));
+        return trimmed.getLowMark();
+    }
+
+    private long ask(Target target, OffsetQuestion question) throws InterruptedException {
+        OffsetQuestion.Found found =
+                await(reply ->
+                        Reads.door(exchange)
+                                .ask(target.group(), KafkaOffsets.ANY_TERM, question, reply));
+        return found.offset();
+    }
+
+    private static <T> T await(Consumer<Reply<T>> call) throws InterruptedException {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        call.accept(
+                Reply.of(
+                        answer::complete,
+                        failure ->
+                                answer.completeExceptionally(KafkaErrors.of(failure).exception())));
+        try {
+            return answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ApiException refusal
+                    ? refusal
+                    : Errors.REQUEST_TIMED_OUT.exception();
+        }
+    }
+}

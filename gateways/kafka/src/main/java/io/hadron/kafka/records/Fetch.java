@@ -1,0 +1,191 @@
+package io.hadron.kafka.records;
+
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.Fetched;
+import io.hadron.control.stream.SharedFetch;
+import io.hadron.kafka.api.Exchange;
+import io.hadron.kafka.api.PayloadRecords;
+import io.hadron.kafka.records.Targets.Target;
+import io.hadron.kafka.topic.Topics;
+import io.hadron.proto.wire.Failure;
+import io.hadron.server.api.PartitionReads;
+import io.hadron.server.api.access.Right;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.NodeEndpoint;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
+
+/** One Fetch request. The door calls its replies one after another, so it needs no lock. */
+final class Fetch {
+    private static final short STORAGE_ERRORS_SINCE = 6;
+    private static final short TOPIC_IDS_SINCE = 13;
+    private static final short HINTS_SINCE = 16;
+
+    private final Exchange<FetchRequest> exchange;
+    private final boolean committedOnly;
+    private final FetchResponseData response = new FetchResponseData();
+    private final Map<Long, PartitionReads.Part> parts = new LinkedHashMap<>();
+    private final List<Payload> payloads = new ArrayList<>();
+    private boolean failed;
+
+    static void handle(Exchange<FetchRequest> exchange, Lookups lookups) {
+        if (exchange.request().metadata().isFull()) {
+            lookups.run(
+                    exchange,
+                    new Targets(exchange.door(), "FETCH", Right.CONSUME),
+                    targets -> new Fetch(exchange, targets)::start);
+        } else {
+            // Every answer has session id 0, so the session is another broker's.
+            exchange.answer(
+                    FetchResponse.of(
+                            new FetchResponseData()
+                                    .setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code())));
+        }
+    }
+
+    private Fetch(Exchange<FetchRequest> exchange, Targets targets) {
+        this.exchange = exchange;
+        this.committedOnly = Reads.committedOnly(exchange.request().data().isolationLevel());
+        for (FetchTopic topic : exchange.request().data().topics()) {
+            var answers =
+                    new FetchableTopicResponse()
+                            .setTopic(topic.topic())
+                            .setTopicId(topic.topicId());
+            response.responses().add(answers);
+            IntFunction<Target> finder =
+                    exchange.version() >= TOPIC_IDS_SINCE
+                            ? targets.topic(topic.topicId())
+                            : targets.topic(topic.topic());
+            for (FetchPartition asked : topic.partitions()) {
+                Target target = finder.apply(asked.partition());
+                if (!parts.containsKey(target.group())) {
+                    answers.partitions().add(plan(asked, target));
+                }
+            }
+        }
+    }
+
+    private PartitionData plan(FetchPartition asked, Target target) {
+        PartitionData answer =
+                new PartitionData()
+                        .setPartitionIndex(asked.partition())
+                        .setErrorCode(target.error().code())
+                        .setHighWatermark(FetchResponse.INVALID_HIGH_WATERMARK)
+                        .setRecords(PayloadRecords.EMPTY);
+        if (target.isFound()) {
+            var wanted =
+                    new SharedFetch.Wanted(
+                            target.group(),
+                            asked.currentLeaderEpoch(),
+                            asked.fetchOffset(),
+                            asked.partitionMaxBytes());
+            parts.put(
+                    target.group(),
+                    new PartitionReads.Part(
+                            wanted,
+                            new PartitionReply(
+                                    target.group(), asked.currentLeaderEpoch(), answer)));
+        } else {
+            failed = true;
+        }
+        return answer;
+    }
+
+    private void start() {
+        FetchRequestData request = exchange.request().data();
+        var limits =
+                new SharedFetch.Limits(
+                        request.minBytes(),
+                        (int) Math.min(request.maxBytes(), exchange.allowance()),
+                        failed ? 0 : request.maxWaitMs(),
+                        committedOnly);
+        exchange.onHurry(
+                Reads.door(exchange)
+                        .fetch(
+                                List.copyOf(parts.values()),
+                                limits,
+                                () -> exchange.answer(FetchResponse.of(response), payloads)));
+    }
+
+    /** A commit marker is the only batch without records that moves the position of all clients. */
+    private static Payload marker(long offset, long term) {
+        return new HeapPayload(
+                MemoryRecords.withEndTransactionMarker(
+                                offset,
+                                System.currentTimeMillis(),
+                                Topics.leaderEpoch(term),
+                                0,
+                                (short) 0,
+                                new EndTransactionMarker(ControlRecordType.COMMIT, 0))
+                        .buffer());
+    }
+
+    private final class PartitionReply implements Reply<Fetched> {
+        private final long group;
+        private final int askedEpoch;
+        private final PartitionData answer;
+
+        PartitionReply(long group, int askedEpoch, PartitionData answer) {
+            this.group = group;
+            this.askedEpoch = askedEpoch;
+            this.answer = answer;
+        }
+
+        @Override
+        public void answer(Fetched fetched, List<Payload> batches) {
+            List<Payload> all = batches;
+            if (fetched.passed() != Fetched.NONE) {
+                all = new ArrayList<>(batches);
+                all.add(marker(fetched.passed(), fetched.passedTerm()));
+            }
+            payloads.addAll(all);
+            answer.setLogStartOffset(fetched.start())
+                    .setLastStableOffset(fetched.lastStable())
+                    .setHighWatermark(fetched.highWatermark())
+                    .setRecords(new PayloadRecords(all));
+        }
+
+        @Override
+        public void fail(Failure failure) {
+            Errors error = Reads.error(failure, askedEpoch);
+            if (error == Errors.KAFKA_STORAGE_ERROR && exchange.version() < STORAGE_ERRORS_SINCE) {
+                error = Errors.NOT_LEADER_OR_FOLLOWER;
+            }
+            answer.setErrorCode(error.code());
+            LeaderHint hint =
+                    exchange.version() < HINTS_SINCE
+                            ? null
+                            : LeaderHint.of(exchange.door(), group, error);
+            if (hint != null) {
+                Node broker = hint.broker();
+                answer.currentLeader().setLeaderId(broker.id()).setLeaderEpoch(hint.epoch());
+                if (response.nodeEndpoints().find(broker.id()) == null) {
+                    response.nodeEndpoints()
+                            .add(
+                                    new NodeEndpoint()
+                                            .setNodeId(broker.id())
+                                            .setHost(broker.host())
+                                            .setPort(broker.port())
+                                            .setRack(broker.rack()));
+                }
+            }
+        }
+    }
+}

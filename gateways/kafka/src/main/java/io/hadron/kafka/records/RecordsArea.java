@@ -1,0 +1,26 @@
+package io.hadron.kafka.records;
+
+import io.hadron.kafka.api.Area;
+import io.hadron.kafka.api.Routes;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
+
+/** Offers the requests on the records of partitions. */
+public final class RecordsArea implements Area {
+    @Override
+    public void register(Routes routes) {
+        Lookups lookups = new Lookups();
+        FirstBatches firstBatches = new FirstBatches();
+        OffsetRequests offsets = new OffsetRequests(lookups);
+        routes.<ProduceRequest>add(
+                ApiKeys.PRODUCE,
+                3,
+                13,
+                exchange -> new Produce(exchange, firstBatches).start(lookups));
+        routes.<FetchRequest>add(ApiKeys.FETCH, 4, 16, exchange -> Fetch.handle(exchange, lookups));
+        routes.add(ApiKeys.LIST_OFFSETS, 1, 7, offsets::list);
+        routes.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, offsets::endsOfEpochs);
+        routes.addBlocking(ApiKeys.DELETE_RECORDS, DeleteRecords::handle);
+    }
+}
