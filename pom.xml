@@ -44,6 +44,7 @@
     <module>bench</module>
     <module>tests/system</module>
     <module>tests/browser</module>
+    <module>tests/kafka-clients</module>
     <module>tests/harness</module>
     <module>tests/rules</module>
   </modules>

@@ -97,3 +97,12 @@ run_tests() {
     unlock_build
     exit $status
 }
+
+# run_kafka_clients [NAME...]: runs the trials of tests/kafka-clients whose names start so, and exits.
+run_kafka_clients() {
+    case " $*" in *" -"*) die "usage: hadron compat kafka [NAME...]; docs/guide/kafka.md lists the names" ;; esac
+    need_maven
+    "$ROOT/tests/kafka-clients/install" "$@"
+    run_tests -pl tests/kafka-clients -am -Dtest=AllClientsTest "-Dhadron.kafka.clients=$*" -Dtest.quiet=false \
+        -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.javadoc.skip=true -Dmaven.source.skip=true
+}
