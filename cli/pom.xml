@@ -52,6 +52,11 @@
       <artifactId>hadron-server</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for hadron demo kafka. -->
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

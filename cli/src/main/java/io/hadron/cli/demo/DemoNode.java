@@ -30,16 +30,19 @@ public final class DemoNode implements AutoCloseable {
     private final Path data;
     private final int nodes;
     private final Map<String, String> settings;
+    private final boolean kafka;
     private String clusterUrl = "";
+    private String kafkaBrokers = "";
     private int port;
     private int httpPort;
     private @Nullable NodeProcess process;
     private final Thread cleaner = new Thread(this::vanish, "demo-node-end");
 
-    private DemoNode(Path data, int nodes, Map<String, String> settings) {
+    private DemoNode(Path data, int nodes, Map<String, String> settings, boolean kafka) {
         this.data = data;
         this.nodes = nodes;
         this.settings = settings;
+        this.kafka = kafka;
     }
 
     /** Starts a node on free ports. Returns when it is ready. */
@@ -55,11 +58,23 @@ public final class DemoNode implements AutoCloseable {
     /** Starts a node or a cluster with further environment variables. */
     public static DemoNode start(Path data, int nodes, Map<String, String> settings)
             throws IOException, InterruptedException {
-        DemoNode node = new DemoNode(data, nodes, settings);
+        return start(new DemoNode(data, nodes, settings, false));
+    }
+
+    private static DemoNode start(DemoNode node) throws IOException, InterruptedException {
         // However this process ends, the nodes must end too.
         Runtime.getRuntime().addShutdownHook(node.cleaner);
         node.launch();
         return node;
+    }
+
+    /** Starts a node or a cluster that also serves Kafka's clients. */
+    static DemoNode startWithKafka(Path data, int nodes) throws IOException, InterruptedException {
+        return start(new DemoNode(data, nodes, Map.of(), true));
+    }
+
+    String kafkaBrokers() {
+        return kafkaBrokers;
     }
 
     public String url() {
@@ -106,9 +121,13 @@ public final class DemoNode implements AutoCloseable {
         if (nodes > 1) {
             command.arguments("--nodes", Integer.toString(nodes));
         }
+        if (kafka) {
+            command.arguments("--kafka-port", "0");
+        }
         NodeProcess started = command.start("demo-node");
         process = started;
         ReadyLine ready = awaitReady(started);
+        kafkaBrokers = kafka ? ready.kafka() : "";
         if (nodes > 1) {
             clusterUrl = ready.url();
         } else {

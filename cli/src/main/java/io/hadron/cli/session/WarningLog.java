@@ -1,5 +1,7 @@
 package io.hadron.cli.session;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Marker;
@@ -13,6 +15,8 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
  * commands run.
  */
 public final class WarningLog extends NOP_FallbackServiceProvider {
+    private static final Set<String> SILENT = ConcurrentHashMap.newKeySet();
+
     /**
      * Chooses this log, unless the user has asked for more. Call it before the first logger is
      * made.
@@ -22,6 +26,11 @@ public final class WarningLog extends NOP_FallbackServiceProvider {
             System.setProperty("slf4j.provider", WarningLog.class.getName());
             System.setProperty("slf4j.internal.verbosity", "WARN");
         }
+    }
+
+    /** Drops the warnings of a package. Its errors are still written. */
+    public static void silence(String packageName) {
+        SILENT.add(packageName);
     }
 
     @Override
@@ -51,7 +60,7 @@ public final class WarningLog extends NOP_FallbackServiceProvider {
 
         @Override
         public boolean isWarnEnabled() {
-            return true;
+            return SILENT.stream().noneMatch(name::startsWith);
         }
 
         @Override
