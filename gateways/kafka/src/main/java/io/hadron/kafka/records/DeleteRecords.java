@@ -68,9 +68,7 @@ record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
     private long delete(String topic, Target target, long offset) throws InterruptedException {
         target.error().maybeThrow();
         StreamInfo stream = Topics.find(targets.catalog().view(), topic);
-        if (stream != null
-                && stream.spec().retention().compact()
-                && stream.spec().retention().time() == null) {
+        if (stream != null && Topics.isCompactOnly(stream)) {
             throw Errors.POLICY_VIOLATION.exception();
         }
         long end = ask(target, new OffsetQuestion.End(false));
