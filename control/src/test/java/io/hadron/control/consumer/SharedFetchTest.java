@@ -1,0 +1,106 @@
+package io.hadron.control.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.Fetched;
+import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.control.stream.SharedFetch;
+import io.hadron.core.partition.AckLevel;
+import io.hadron.core.replication.StopReason;
+import io.hadron.proto.wire.Failure;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class SharedFetchTest extends OnePartition {
+    private static final int FOR_LONG = 60_000;
+
+    /** A fetch that names the partition several times. */
+    private static final class Fetching implements Reply<Fetched> {
+        final List<Payload> batches = new CopyOnWriteArrayList<>();
+        final List<Failure> failures = new CopyOnWriteArrayList<>();
+        final AtomicInteger ends = new AtomicInteger();
+        final SharedFetch fetch;
+
+        Fetching(PartitionBench bench, int minBytes, int maxBytes, int times) {
+            fetch =
+                    new SharedFetch(
+                            new SharedFetch.Limits(minBytes, maxBytes, FOR_LONG, false),
+                            ends::incrementAndGet);
+            for (int i = 0; i < times; i++) {
+                fetch.add(
+                        bench.partition,
+                        new SharedFetch.Wanted(
+                                PartitionBench.STREAM_GROUP, KafkaOffsets.ANY_TERM, 0, 1 << 20),
+                        this);
+            }
+            fetch.start();
+        }
+
+        @Override
+        public void answer(Fetched value, List<Payload> found) {
+            batches.addAll(found);
+        }
+
+        @Override
+        public void fail(Failure failure) {
+            failures.add(failure);
+        }
+
+        List<Payload> await(PartitionBench bench) {
+            bench.until(() -> ends.get() == 1);
+            batches.forEach(Payload::release);
+            return batches;
+        }
+    }
+
+    private static void append(PartitionBench bench, int sequence) {
+        PartitionBench.Fate fate = bench.produce(1, 1_000, AckLevel.MAJORITY, sequence);
+        bench.until(() -> fate.acks.get() == 1);
+    }
+
+    @Test
+    void theMinimumEndsTheWait() throws InterruptedException {
+        try (PartitionBench bench = bench(false)) {
+            Fetching waiting = new Fetching(bench, 2_000, 1 << 20, 1);
+            append(bench, 0);
+            assertThat(waiting.ends).hasValue(0);
+            append(bench, 1);
+            assertThat(waiting.await(bench)).hasSize(2);
+        }
+    }
+
+    @Test
+    void aSpentBudgetOrTheCallerEndsTheWaitAndNoReferenceIsLeft() throws InterruptedException {
+        try (PartitionBench bench = bench(false)) {
+            append(bench, 0);
+            append(bench, 1);
+            assertThat(new Fetching(bench, 3_500, 3_500, 3).await(bench)).hasSize(3);
+
+            Fetching hurried = new Fetching(bench, 1 << 20, 1 << 20, 1);
+            hurried.fetch.finish();
+            assertThat(hurried.await(bench))
+                    .extracting(it -> ((CountedPayload) it).references())
+                    .as("the references of the tail")
+                    .containsExactly(1, 1);
+        }
+    }
+
+    @Test
+    void theEndOfTheTermFailsAWaitingFetchAndFreesItsBatches() throws InterruptedException {
+        try (PartitionBench bench = bench(false)) {
+            append(bench, 0);
+            CountedPayload batch =
+                    (CountedPayload) new Fetching(bench, 1, 1, 1).await(bench).getFirst();
+            Fetching waiting = new Fetching(bench, 1 << 20, 1 << 20, 2);
+            bench.on(() -> bench.partition.close(StopReason.SHUTDOWN));
+
+            assertThat(waiting.await(bench)).isEmpty();
+            assertThat(waiting.failures).hasSize(2);
+            assertThat(batch.references()).isZero();
+        }
+    }
+}
