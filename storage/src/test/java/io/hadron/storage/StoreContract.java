@@ -259,6 +259,23 @@ public abstract class StoreContract {
     }
 
     @Test
+    void replacesOnlyWholeBatches() {
+        Store target = create();
+        Random random = new Random(6);
+        for (int i = 0; i < 4; i++) {
+            write(target, Batches.append(1, i * 5L, 5, 939, random));
+        }
+        ByteBuffer good = Batches.of(0, 10, 39, 0, random);
+        for (int[] bad : new int[][] {{5, 5}, {11, 4}, {10, 4}, {10, 7}, {15, 6}}) {
+            var both =
+                    new StoreOp.Replace(1, List.of(good, Batches.of(bad[0], bad[1], 0, 0, random)));
+            assertThat(write(target, both).refusal.reason()).isEqualTo(WriteRefusal.Reason.BAD_CUT);
+        }
+        write(target, new StoreOp.Replace(1, List.of(good)));
+        assertThat(reopen().bounds(1)).isEqualTo(new LogBounds(0, 20, 2_100));
+    }
+
+    @Test
     void saysWhatRetentionMayDelete() {
         Store target = create();
         Random random = new Random(5);
@@ -320,6 +337,9 @@ public abstract class StoreContract {
         Store target = create();
         StoreModel model = new StoreModel(random);
         for (int step = 0; step < 300; step++) {
+            if (random.nextInt(4) == 0) {
+                target.submit(new StoreWrite(List.of(model.randomReplacement()), () -> {}));
+            }
             List<StoreOp> ops = new ArrayList<>();
             for (int i = random.nextInt(4); i >= 0; i--) {
                 model.randomOp(ops);

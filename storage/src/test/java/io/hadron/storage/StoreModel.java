@@ -3,7 +3,9 @@ package io.hadron.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
@@ -18,6 +20,11 @@ final class StoreModel {
     private final TreeMap<Long, TreeMap<Long, ByteBuffer>> logs = new TreeMap<>();
     private final long[] lowMarks = new long[GROUPS];
     private final long[] ends = new long[GROUPS];
+
+    /** Logs with replaced batches, and those among them whose size a cut has made an estimate. */
+    private final BitSet replaced = new BitSet();
+
+    private final BitSet estimated = new BitSet();
     private final TreeMap<String, byte[]> states = new TreeMap<>();
 
     StoreModel(Random random) {
@@ -38,6 +45,7 @@ final class StoreModel {
                 long low =
                         lowMarks[group] + random.nextInt((int) (ends[group] - lowMarks[group]) + 3);
                 ops.add(new StoreOp.TrimPrefix(group, low));
+                estimated.set(group, replaced.get(group));
                 lowMarks[group] = Math.max(lowMarks[group], low);
                 ends[group] = Math.max(ends[group], low);
                 log.headMap(lowMarks[group], false).clear();
@@ -49,6 +57,7 @@ final class StoreModel {
                     var first = log.ceilingEntry(end);
                     if (first != null && first.getValue().getLong(0) >= lowMarks[group]) {
                         ops.add(new StoreOp.TruncateSuffix(group, end));
+                        estimated.set(group, replaced.get(group));
                         ends[group] = first.getValue().getLong(0);
                         log.tailMap(end, true).clear();
                     }
@@ -91,6 +100,38 @@ final class StoreModel {
         }
     }
 
+    /** Replaces some runs of batches in one of the first two logs, or else sets its size. */
+    StoreOp randomReplacement() {
+        int group = random.nextInt(2);
+        TreeMap<Long, ByteBuffer> log = logs.get((long) group);
+        List<ByteBuffer> batches = new ArrayList<>();
+        long base = lowMarks[group];
+        for (long last : random.nextInt(3) == 0 ? List.<Long>of() : List.copyOf(log.keySet())) {
+            if (random.nextInt(3) == 0) {
+                long time = BatchFrame.maxTimestampMs(log.get(last), 0);
+                batches.add(
+                        Batches.of(
+                                base,
+                                (int) (last + 1 - base),
+                                random.nextInt(1_500),
+                                time,
+                                random));
+                log.subMap(base, last).clear();
+                log.put(last, batches.getLast());
+                base = last + 1;
+            } else if (random.nextBoolean()) {
+                base = last + 1;
+            }
+        }
+        if (!batches.isEmpty()) {
+            replaced.set(group);
+            return new StoreOp.Replace(group, batches);
+        }
+        estimated.clear(group);
+        return new StoreOp.SetSize(
+                group, ends[group], log.values().stream().mapToLong(ByteBuffer::remaining).sum());
+    }
+
     void check(Store target, String when) {
         ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
         for (int g = 0; g < GROUPS; g++) {
@@ -98,7 +139,11 @@ final class StoreModel {
             long size = log.values().stream().mapToLong(ByteBuffer::remaining).sum();
             assertThat(target.bounds(g))
                     .as("%s group %d", when, g)
-                    .isEqualTo(new LogBounds(lowMarks[g], ends[g], size));
+                    .isEqualTo(
+                            new LogBounds(
+                                    lowMarks[g],
+                                    ends[g],
+                                    estimated.get(g) ? target.bounds(g).sizeBytes() : size));
             buffer.clear();
             long at = lowMarks[g];
             while (at < ends[g]) {

@@ -129,11 +129,11 @@ final class Replacement {
             throws RocksDBException {
         reclaim(log);
         ThinnedPart known = log.thinned;
-        if (known == null || op.end() <= log.lowMark) {
+        if (op.end() <= log.lowMark) {
             return;
         }
         try (LogCursor cursor = LogCursor.ofKeys(engine, log.group, op.end() - 1, op.end())) {
-            if (cursor.seek(op.end() - 1) && cursor.position() >= known.to()) {
+            if (cursor.seek(op.end() - 1) && (known == null || cursor.position() >= known.to())) {
                 log.thinned = new ThinnedPart(log.lowPosition, cursor.position(), op.bytes());
                 commit.put(engine.meta(), Keys.group(log.group), log.row());
             }

@@ -1,0 +1,354 @@
+package io.hadron.control.compaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.control.log.ArrivalRoom;
+import io.hadron.control.log.Arrivals;
+import io.hadron.control.log.LogReader;
+import io.hadron.control.log.LogServices;
+import io.hadron.control.log.MalformedMessageException;
+import io.hadron.control.log.PeerPayload;
+import io.hadron.control.log.PeerPort;
+import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.log.TermReports;
+import io.hadron.control.log.TestHost;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.LeaderHints;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.AwaitingTermBudget;
+import io.hadron.control.stream.PartitionPlace;
+import io.hadron.control.stream.ProduceCall;
+import io.hadron.control.stream.StreamClock;
+import io.hadron.control.stream.StreamController;
+import io.hadron.control.stream.StreamServices;
+import io.hadron.control.stream.TransactionPost;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.compaction.KeyMap;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.Retention;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.StreamType;
+import io.hadron.core.partition.PartitionLimits;
+import io.hadron.core.replication.PeerMessage;
+import io.hadron.core.replication.ReplicaSet;
+import io.hadron.core.replication.ReplicationInput;
+import io.hadron.proto.wire.peer.TransactionMessage;
+import io.hadron.storage.OpenRequest;
+import io.hadron.storage.StorageConfig;
+import io.hadron.storage.Store;
+import io.hadron.storage.StoreObserver;
+import io.hadron.storage.StoreOpening;
+import io.hadron.storage.memory.MemoryDisk;
+import io.hadron.storage.memory.MemoryStore;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Three replicas of a compacted partition with their cleaners. One thread runs all of them, and
+ * time passes only on request.
+ */
+final class Trio {
+    static final long GROUP = 1;
+    static final Duration AFTER = Duration.ofSeconds(2);
+    static final Duration TOMBSTONES = Duration.ofSeconds(10);
+    private static final ReplicaSet ALL =
+            ReplicaSet.of(new NodeId(1), new NodeId(2), new NodeId(3));
+    private static final StreamSpec SPEC =
+            new StreamSpec(
+                    StreamType.STANDARD,
+                    1,
+                    3,
+                    Retention.UNLIMITED.compacted(AFTER, TOMBSTONES),
+                    StreamSpec.DEFAULT_MAX_RECORD_SIZE);
+
+    final List<MemoryDisk> disks = List.of(new MemoryDisk(), new MemoryDisk(), new MemoryDisk());
+    final Map<Integer, Node> up = new TreeMap<>();
+    final List<NodeId> leaving = new ArrayList<>();
+    final List<Integer> askedForRepair = new ArrayList<>();
+    private long nowMs = 1_700_000_000_000L;
+    private long term;
+    private int leader = 1;
+
+    /** One process. Its map holds three keys. */
+    final class Node extends Shard implements PeerPort, TermReports {
+        final Deque<Runnable> steps = new ArrayDeque<>();
+        final Cleaner cleaner =
+                new Cleaner(
+                        steps::add,
+                        _ -> {},
+                        Trio::allocate,
+                        new CleanerSizes(4 * KeyMap.SLOT_BYTES, 400, 1));
+        final StreamController partition;
+        boolean cleans = true;
+        private final Deque<Runnable> inbox = new ArrayDeque<>();
+        private final NodeId id;
+
+        private Node(int id, Store store) {
+            super(store, 1 << 20);
+            this.id = new NodeId(id);
+            StreamClock clock = StreamClock.of(() -> Instant.ofEpochMilli(nowMs));
+            var logs =
+                    new LogServices(
+                            TestHost.of(this.id),
+                            this,
+                            new LogReader(store, Trio::allocate, this, TrafficObserver.NONE),
+                            this,
+                            this::execute,
+                            new ArrivalRoom(1 << 20));
+            partition =
+                    new StreamController(
+                            new PartitionPlace(
+                                    new ObjectId(7), QualifiedName.of("default", "prices"), 0),
+                            GROUP,
+                            SPEC,
+                            this,
+                            new StreamServices(
+                                    logs,
+                                    LeaderHints.NONE,
+                                    PartitionLimits.DEFAULT,
+                                    TrafficObserver.NONE,
+                                    new AwaitingTermBudget(1 << 20),
+                                    clock,
+                                    new Post(metadata())));
+        }
+
+        private boolean work() {
+            boolean worked = turn();
+            ((MemoryStore) store()).runPending();
+            if (cleans && !steps.isEmpty()) {
+                steps.remove().run();
+                return true;
+            }
+            return worked || !inbox.isEmpty();
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            inbox.add(task);
+        }
+
+        @Override
+        public void executeHere(Runnable task) {
+            inbox.add(task);
+        }
+
+        @Override
+        public long nanoTime() {
+            return nowMs * 1_000_000;
+        }
+
+        @Override
+        protected boolean isTurnOfCaller() {
+            return true;
+        }
+
+        @Override
+        protected @Nullable Runnable poll() {
+            return inbox.poll();
+        }
+
+        @Override
+        public boolean isUp(NodeId peer) {
+            return up.containsKey(peer.value());
+        }
+
+        @Override
+        public void send(NodeId to, long group, PeerMessage message, List<Payload> batches) {
+            ByteBuffer bytes = ByteBuffer.allocate(batches.stream().mapToInt(Payload::size).sum());
+            batches.forEach(batch -> bytes.put(batch.bytes()));
+            try {
+                PeerPayload checked = Arrivals.check(message, new HeapPayload(bytes.flip()));
+                onLog(to, log -> log.received(id, message, checked));
+            } catch (MalformedMessageException e) {
+                throw new AssertionError(e);
+            }
+        }
+
+        @Override
+        public void confirm(NodeId to, long group, long copy, int parts) {
+            onLog(to, log -> log.confirmed(id, copy, parts));
+        }
+
+        @Override
+        public void established(long group, long accepted) {
+            onLog(id, log -> log.step(new ReplicationInput.EstablishedAccepted(accepted)));
+        }
+
+        @Override
+        public void newTermNeeded(long group, long old, @Nullable NodeId wanted) {
+            throw new AssertionError("node " + id + " needs a new term");
+        }
+
+        @Override
+        public void learnerCaughtUp(long group, long now, NodeId replica) {}
+
+        @Override
+        public void replicaDamaged(long group, long now, NodeId replica, long acked, long has) {
+            throw new AssertionError("node " + replica + " has lost entries");
+        }
+
+        @Override
+        public void leaderGaveUp(long group, long old) {
+            throw new AssertionError("node " + id + " gave up");
+        }
+
+        @Override
+        public void repairNeeded(long group, long now) {
+            askedForRepair.add(id.value());
+        }
+    }
+
+    /** Loses all messages to transaction controllers. */
+    private record Post(MetadataView metadata) implements TransactionPost {
+        @Override
+        public void send(TransactionMessage message) {}
+
+        @Override
+        public void publish(long group, ProduceCall call) {
+            throw new AssertionError("unexpected intent");
+        }
+    }
+
+    Trio() {
+        List.of(1, 2, 3).forEach(this::open);
+        lead(1);
+    }
+
+    private static Payload allocate(int bytes) {
+        return new HeapPayload(ByteBuffer.allocate(bytes));
+    }
+
+    /** Empty metadata, but for the partition's control group. */
+    private MetadataView metadata() {
+        MetadataView empty = MetadataState.genesis();
+        return (MetadataView)
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {MetadataView.class},
+                        (_, method, arguments) ->
+                                method.getName().equals("controlGroup")
+                                        ? group()
+                                        : method.invoke(empty, arguments));
+    }
+
+    private ControlGroup group() {
+        return new ControlGroup(
+                new ControlGroupId(GROUP),
+                ControlGroupKind.SPC,
+                new ObjectId(7),
+                0,
+                ALL.members(),
+                new NodeId(leader),
+                term,
+                term,
+                ALL.members(),
+                List.of(),
+                List.of(),
+                leaving);
+    }
+
+    private void onLog(NodeId to, Consumer<ReplicaLog> news) {
+        Node node = up.get(to.value());
+        if (node != null) {
+            node.execute(() -> news.accept(node.partition.log()));
+        }
+    }
+
+    private void open(int id) {
+        StoreOpening opening =
+                MemoryStore.open(
+                        disks.get(id - 1),
+                        StorageConfig.at(Path.of("memory")),
+                        OpenRequest.create(new UUID(1, 1), id),
+                        new UUID(2, id),
+                        fault -> {
+                            throw new AssertionError(fault.toString());
+                        },
+                        StoreObserver.NONE);
+        up.put(id, new Node(id, ((StoreOpening.Opened) opening).store()));
+        ALL.members().forEach(other -> onLog(other, log -> log.peer(new NodeId(id), true)));
+    }
+
+    void kill(int id) {
+        up.remove(id);
+        disks.get(id - 1).crash(MemoryDisk.Crash.PROCESS, new Random(1));
+        ALL.members().forEach(other -> onLog(other, log -> log.peer(new NodeId(id), false)));
+    }
+
+    /** Starts a node, and a term under the given leader. */
+    void restart(int id, int newLeader) {
+        open(id);
+        lead(newLeader);
+    }
+
+    /** Gives a follower an empty disk, and lets it copy the log. */
+    void refill(int id) {
+        kill(id);
+        disks.get(id - 1).wipe();
+        restart(id, leader);
+    }
+
+    void lead(int id) {
+        leader = id;
+        term++;
+        var designation =
+                new ReplicationInput.Designated(
+                        term, new NodeId(id), ALL, term - 1, term == 1 ? ReplicaSet.NONE : ALL);
+        up.values().forEach(node -> node.partition.log().designated(designation));
+        pass(Duration.ofSeconds(1));
+        assertThat(leader().isServing()).isTrue();
+    }
+
+    Node node(int id) {
+        return Objects.requireNonNull(up.get(id));
+    }
+
+    StreamController leader() {
+        return node(leader).partition;
+    }
+
+    /** Runs all nodes until they rest. */
+    void settle() {
+        for (boolean busy = true; busy; ) {
+            busy = false;
+            for (Node node : up.values()) {
+                busy |= node.work();
+            }
+        }
+        up.values().forEach(node -> assertThat(node.partition.log().gaveUp()).isNull());
+    }
+
+    /** Lets time pass in fifty steps, each with the housekeeping of all nodes. */
+    void pass(Duration time) {
+        for (int i = 0; i < 50; i++) {
+            nowMs += time.toMillis() / 50;
+            for (Node node : up.values()) {
+                node.partition.enforceRetention();
+                node.cleaner.check(node.partition);
+            }
+            settle();
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.hadron.core.compaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.core.compaction.CompactionMachine.Log;
+import io.hadron.core.model.Retention;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CompactionMachineTest {
+    private static final Retention TIMES =
+            Retention.UNLIMITED.compacted(Duration.ofSeconds(8), Duration.ofSeconds(80));
+    private static final long NONE = Long.MAX_VALUE;
+
+    private final CompactionMachine machine = new CompactionMachine();
+
+    private static ClockReading at(long steadyMs, long wallMs) {
+        return new ClockReading(steadyMs, ago -> wallMs - ago);
+    }
+
+    private void tick(long end, long ms) {
+        machine.tick(end, TIMES, at(ms, ms));
+    }
+
+    @Test
+    void aPassWaitsForEnoughBytesOrForTheTombstoneTime() {
+        machine.finished(new CleanPart(0, 10, 500, 5, NONE, false));
+        tick(20, 0);
+        tick(20, 8_000);
+        assertThat(machine.plan(new Log(0, 20, 20, 999), 100))
+                .as("less than the cleaned bytes")
+                .isNull();
+        assertThat(machine.plan(new Log(0, 20, 20, 1_000), 501))
+                .as("less than the minimum")
+                .isNull();
+        assertThat(machine.plan(new Log(0, 90, 90, 2_000), 100)).as("mostly too young").isNull();
+        assertThat(machine.plan(new Log(0, 20, 20, 1_000), 100))
+                .isEqualTo(new PassPlan(0, 10, 20, 0));
+        tick(20, 80_000);
+        assertThat(machine.plan(new Log(0, 15, 20, 501), 100))
+                .isEqualTo(new PassPlan(0, 10, 15, 0));
+    }
+
+    @Test
+    void aPurgeMarkStartsAPassOnlyForTombstonesBelowTheOwnCleanMark() {
+        Log log = new Log(0, 50, 50, 500);
+        machine.finished(new CleanPart(0, 10, 500, 5, 7, false));
+        machine.offered(new Marks(40, 40, 7, 7), 50);
+        assertThat(machine.plan(log, 100)).isNull();
+        assertThat(machine.offered(new Marks(90, 90, 90, 90), 50))
+                .isEqualTo(new Marks(10, 50, 10, 50));
+        assertThat(machine.plan(log, 100)).isEqualTo(new PassPlan(0, 10, 10, 10));
+        assertThat(machine.tombstonesRemovedTo()).isEqualTo(7);
+    }
+
+    @Test
+    void aDelayedMarkIsNeverEarlyAndStaysSmall() {
+        DelayedMark mark = new DelayedMark();
+        for (long ms = 0; ms < 30_000; ms += 50) {
+            mark.follow(ms, TIMES.compactAfter(), at(ms, ms));
+            assertThat(mark.value()).isBetween(ms - 9_000, Math.max(0, ms - 8_000));
+            assertThat(mark.bytes()).isLessThan(200);
+        }
+    }
+
+    @Test
+    void aWrongClockNeitherShortensNorEndsADelay() {
+        DelayedMark mark = new DelayedMark();
+        mark.follow(5, TIMES.compactAfter(), at(0, 1L << 40));
+        mark.follow(5, TIMES.compactAfter(), at(1, 1L << 41));
+        mark.follow(5, TIMES.compactAfter(), new ClockReading(9_000, _ -> Long.MIN_VALUE));
+        mark.follow(5, TIMES.compactAfter(), at(10_000, 10_000));
+        assertThat(mark.value()).isZero();
+        mark.follow(5, TIMES.compactAfter(), at(18_000, 18_000));
+        assertThat(mark.value()).isEqualTo(5);
+    }
+
+    @Test
+    void theStoredFormStays() {
+        machine.finished(new CleanPart(3, 4, 5, 6, 7, true));
+        machine.confirmed(new Marks(2, 0, 1, 0));
+        tick(8, 9);
+        byte[] stored = machine.encode();
+        assertThat(HexFormat.of().formatHex(stored).replace("00".repeat(7) + "0", " "))
+                .isEqualTo("01 2 1 3 4 5 6 701 001 8 9 001 8 9 001 2 9");
+        assertThat(CompactionMachine.decode(stored).encode()).isEqualTo(stored);
+        assertThatThrownBy(() -> CompactionMachine.decode(Arrays.copyOf(stored, 60)))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aFullMapStillUpdatesItsKeys() {
+        KeyMap map = new KeyMap(ByteBuffer.allocate(20 * KeyMap.SLOT_BYTES));
+        // All keys begin their search at the last slot.
+        for (int key = 0; key < 20; key++) {
+            assertThat(map.put(-1, key, key)).isEqualTo(key < 17);
+        }
+        assertThat(map.put(-1, 3, 99)).isTrue();
+        assertThat(
+                        List.of(
+                                map.get(-1, 0),
+                                map.get(-1, 3),
+                                map.get(-1, 16),
+                                map.get(-1, 17),
+                                map.get(-2, 3)))
+                .containsExactly(0L, 99L, 16L, KeyMap.ABSENT, KeyMap.ABSENT);
+    }
+}
