@@ -1,6 +1,7 @@
 package io.hadron.bench;
 
 import io.hadron.bench.compare.AccessCommand;
+import io.hadron.bench.compare.CompactionCommand;
 import io.hadron.bench.compare.CompareCommand;
 import io.hadron.bench.compare.HttpCommand;
 import io.hadron.bench.compare.TopicsCommand;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Command;
             CompareCommand.class,
             AccessCommand.class,
             HttpCommand.class,
+            CompactionCommand.class,
             WorkersCommand.class,
             JmhCommand.class,
             LoadProcessCommand.class,

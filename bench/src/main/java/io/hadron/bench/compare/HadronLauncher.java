@@ -139,8 +139,8 @@ final class HadronLauncher implements Launcher {
         return Child.node(
                 NodeCommand.launcher(launcher)
                         .arguments("start", "--config", configFile(dir, node).toString())
-                        .set(variables)
                         .set("HADRON_HEAP", String.join(" ", HEAP))
+                        .set(variables)
                         .set("HADRON_LIMITS_MAX_CONNECTIONS", MOST_CONNECTIONS),
                 dir.resolve("broker-" + node + ".log"));
     }
