@@ -78,6 +78,12 @@ public final class Compaction {
         return failure;
     }
 
+    /** Whether the last pass over a partition has failed. Thread-safe. */
+    public static boolean isFailing(StreamController partition) {
+        Compaction compaction = partition.tables().compactionOrNull();
+        return compaction != null && compaction.failure != null;
+    }
+
     public void setFailure(@Nullable String why) {
         failure = why;
     }

@@ -33,7 +33,7 @@ final class PartitionTables {
     private @Nullable IdState ids;
 
     /** Null until it is needed: most streams are not compacted. */
-    private @Nullable Compaction compaction;
+    private volatile @Nullable Compaction compaction;
 
     private boolean closed;
 
@@ -91,6 +91,11 @@ final class PartitionTables {
         if (closed) {
             compaction.close();
         }
+        return compaction;
+    }
+
+    /** Thread-safe. */
+    @Nullable Compaction compactionOrNull() {
         return compaction;
     }
 

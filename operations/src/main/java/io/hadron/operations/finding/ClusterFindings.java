@@ -54,6 +54,10 @@ final class ClusterFindings {
                                         "Shorten a retention, delete streams, or enlarge the disk.",
                                         describe));
             }
+            String failed = node.details().properties().getOrDefault("failedCompactions", "");
+            if (failed.matches("[0-9]{1,9}")) {
+                found.add(failedCompaction(node, Integer.parseInt(failed)));
+            }
         }
         if (status.controllerLeader().isEmpty()) {
             found.add(
@@ -90,6 +94,21 @@ final class ClusterFindings {
                                 .advise("Restart it with kafka.enabled: true.", STATUS));
             }
         }
+    }
+
+    private static Finding failedCompaction(ClusterStatus.Node node, int partitions) {
+        return Kind.FAILED_COMPACTION
+                .at(
+                        "Node/" + node.id(),
+                        "Key compaction fails for "
+                                + counted(partitions, "partition")
+                                + " on node "
+                                + node.id()
+                                + ", so replaced records and tombstones stay.")
+                .advise(
+                        "The node's log names the partitions and the cause, such as a full disk or a damaged batch.",
+                        "")
+                .with("count", partitions);
     }
 
     /** One lost node concerns nearly every stream, so all streams share a finding. */

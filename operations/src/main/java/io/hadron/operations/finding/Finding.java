@@ -28,6 +28,7 @@ public record Finding(Kind kind, boolean critical, String object, String text, O
         NO_KAFKA_LISTENER,
         CANNOT_CHECK,
         CANNOT_WRITE,
+        FAILED_COMPACTION,
         WORKER_DOWN,
         LOW_MEMORY,
         HALTED_CONNECTOR,

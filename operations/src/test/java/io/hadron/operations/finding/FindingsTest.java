@@ -60,7 +60,16 @@ class FindingsTest {
                 "",
                 "",
                 0,
-                new ClusterStatus.Details("", "", 0, 0, Map.of("space", space)));
+                new ClusterStatus.Details(
+                        "",
+                        "",
+                        0,
+                        0,
+                        Map.of(
+                                "space",
+                                space,
+                                "failedCompactions",
+                                space.equals("full") ? "2" : "")));
     }
 
     @Test
@@ -85,7 +94,8 @@ class FindingsTest {
                         "node-down Node/3!",
                         "low-disk Node/2!",
                         "lost-replicas Stream/shop/orders",
-                        "low-disk Node/1");
+                        "low-disk Node/1",
+                        "failed-compaction Node/2");
     }
 
     @Test

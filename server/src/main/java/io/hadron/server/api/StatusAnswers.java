@@ -66,10 +66,15 @@ final class StatusAnswers {
                         .setFeatureLevel(view.featureLevel())
                         .setPossibleLevel(LevelPlan.of(view).to());
         for (NodeInfo info : view.nodes()) {
+            int failed = node.cluster().failedCompactions(info.id());
             response.addNodes(
                     status(view, info, members.get(info.id()), info.id().equals(leader))
                             .putAllProperties(node.cluster().isLow(info.id()) ? LOW : Map.of())
                             .putAllProperties(full.contains(info.id()) ? FULL : Map.of())
+                            .putAllProperties(
+                                    failed == 0
+                                            ? Map.of()
+                                            : Map.of("failedCompactions", Integer.toString(failed)))
                             .setStopped(stopped.getOrDefault(info.id(), Set.of()).size()));
         }
         members.values().stream()

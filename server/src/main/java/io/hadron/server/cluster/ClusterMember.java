@@ -95,7 +95,10 @@ public final class ClusterMember implements AutoCloseable {
                         self,
                         () ->
                                 new StoppedGroups.Report(
-                                        groups.stopped(), groups.isDiskFull(), groups.isDiskLow()),
+                                        groups.stopped(),
+                                        groups.isDiskFull(),
+                                        groups.isDiskLow(),
+                                        groups.failedCompactions()),
                         network::send);
         ClusterDuties duties = new ClusterDuties(controller, sync, sizes, failover::isDeposing);
         parts =

@@ -40,6 +40,11 @@ public interface ClusterSight {
         return false;
     }
 
+    /** The number of the node's partitions whose last pass of key compaction has failed. */
+    default int failedCompactions(NodeId node) {
+        return 0;
+    }
+
     /**
      * The members that this node lacks for a majority; empty if it has one. Without a majority its
      * metadata is outdated.

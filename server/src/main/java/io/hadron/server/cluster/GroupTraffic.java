@@ -52,6 +52,11 @@ public interface GroupTraffic {
     /** Returns true if the disk is nearly full. */
     boolean isDiskLow();
 
+    /** The number of partitions whose last pass of key compaction has failed. */
+    default int failedCompactions() {
+        return 0;
+    }
+
     /** The heap that the state of this node's larger groups takes. */
     Map<Long, Long> stateBytes();
 }

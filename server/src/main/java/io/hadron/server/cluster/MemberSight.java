@@ -108,6 +108,15 @@ final class MemberSight implements ClusterSight {
     }
 
     @Override
+    public int failedCompactions(NodeId node) {
+        if (node.equals(self)) {
+            return groups.failedCompactions();
+        }
+        MemberParts known = parts.get();
+        return known == null ? 0 : known.stopped().failedCompactions(node);
+    }
+
+    @Override
     public Map<Long, Long> stateBytes() {
         MemberParts known = parts.get();
         return known == null ? groups.stateBytes() : known.sizes().all();

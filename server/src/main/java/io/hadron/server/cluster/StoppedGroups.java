@@ -21,7 +21,7 @@ final class StoppedGroups {
     private static final int GROUPS_PER_TICK = 10_000;
 
     /** The troubles of one node. */
-    record Report(Set<Long> groups, boolean diskFull, boolean diskLow) {}
+    record Report(Set<Long> groups, boolean diskFull, boolean diskLow, int failedCompactions) {}
 
     private final NodeId self;
     private final Supplier<Report> own;
@@ -42,7 +42,7 @@ final class StoppedGroups {
     /** A new connection: the next tick reports all groups. */
     synchronized void up(NodeId node) {
         others.remove(node);
-        told.put(node, new Report(Set.of(), false, false));
+        told.put(node, new Report(Set.of(), false, false, 0));
     }
 
     synchronized void down(NodeId node) {
@@ -77,7 +77,8 @@ final class StoppedGroups {
         var list =
                 io.hadron.proto.wire.peer.StoppedGroups.newBuilder()
                         .setDiskFull(report.diskFull())
-                        .setDiskLow(report.diskLow());
+                        .setDiskLow(report.diskLow())
+                        .setFailedCompactions(report.failedCompactions());
         report.groups().stream().limit(MAX_GROUPS).forEach(list::addGroups);
         return NodeMessage.newBuilder().setStoppedGroups(list).build();
     }
@@ -89,7 +90,11 @@ final class StoppedGroups {
             message.getGroupsList().stream().limit(MAX_GROUPS).forEach(groups::add);
             others.put(
                     from,
-                    new Report(Set.copyOf(groups), message.getDiskFull(), message.getDiskLow()));
+                    new Report(
+                            Set.copyOf(groups),
+                            message.getDiskFull(),
+                            message.getDiskLow(),
+                            message.getFailedCompactions()));
         }
     }
 
@@ -110,5 +115,10 @@ final class StoppedGroups {
     boolean isLow(NodeId other) {
         Report report = others.get(other);
         return report != null && report.diskLow();
+    }
+
+    int failedCompactions(NodeId other) {
+        Report report = others.get(other);
+        return report == null ? 0 : report.failedCompactions();
     }
 }

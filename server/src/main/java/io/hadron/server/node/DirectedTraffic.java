@@ -8,6 +8,7 @@ import io.hadron.control.node.TransactionRoutes;
 import io.hadron.control.session.Payload;
 import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.Shard;
+import io.hadron.control.stream.Compaction;
 import io.hadron.core.cluster.leadership.LeaderChoice.LogEnd;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.NodeId;
@@ -70,6 +71,11 @@ record DirectedTraffic(
     @Override
     public boolean isDiskLow() {
         return disk.isLow().getAsBoolean();
+    }
+
+    @Override
+    public int failedCompactions() {
+        return (int) partitions.all().stream().filter(Compaction::isFailing).count();
     }
 
     @Override

@@ -18,15 +18,16 @@ class StoppedGroupsTest {
     private volatile Set<Long> stopped = Set.of();
     private volatile boolean full;
     private boolean low;
+    private int failedCompactions;
     private final StoppedGroups one =
             new StoppedGroups(
                     ONE,
-                    () -> new StoppedGroups.Report(stopped, full, low),
+                    () -> new StoppedGroups.Report(stopped, full, low, failedCompactions),
                     (to, message) -> sent.add(message));
     private final StoppedGroups two =
             new StoppedGroups(
                     TWO,
-                    () -> new StoppedGroups.Report(Set.of(), false, false),
+                    () -> new StoppedGroups.Report(Set.of(), false, false, 0),
                     (to, message) -> {});
 
     private void deliver() {
@@ -75,9 +76,11 @@ class StoppedGroupsTest {
         for (boolean now : new boolean[] {true, false}) {
             full = now;
             low = !now;
+            failedCompactions = now ? 2 : 0;
             deliver();
             assertThat(two.isFull(ONE)).isEqualTo(now);
             assertThat(two.isLow(ONE)).isEqualTo(!now);
+            assertThat(two.failedCompactions(ONE)).isEqualTo(failedCompactions);
         }
     }
 }
