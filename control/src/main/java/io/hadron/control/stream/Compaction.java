@@ -16,9 +16,8 @@ import io.hadron.core.replication.PeerMessage.CleanQuery;
 import io.hadron.core.replication.PeerMessage.CleanReport;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Set;
+import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,16 +89,16 @@ public final class Compaction {
 
     /** Lets time pass, and moves the marks. */
     public void tick() {
-        if (partition.isServing()) {
-            confirm();
+        ControlGroup led = ledGroup();
+        if (led != null) {
+            confirm(led);
         }
         machine.tick(
                 log.committedEnd(),
                 partition.spec().retention(),
                 new ClockReading(clock.millis(), clock::keptFrom));
-        if (partition.isServing()) {
-            confirm();
-            offer();
+        if (led != null) {
+            offer(led);
         }
         partition.intents().purged(machine.tombstonesRemovedTo());
         if (!Arrays.equals(stored, machine.encode())) {
@@ -119,23 +118,30 @@ public final class Compaction {
         return poll;
     }
 
-    private void confirm() {
-        Set<NodeId> holders = new TreeSet<>(log.cleaning().others());
+    /**
+     * Returns the control group if this replica leads it, and the metadata are of the same term.
+     */
+    private @Nullable ControlGroup ledGroup() {
         ControlGroup group =
                 partition.post().metadata().controlGroup(new ControlGroupId(log.group()));
-        if (group != null) {
-            holders.addAll(group.holders());
-            holders.addAll(group.leaving()); // may return with their old data
-            holders.remove(log.node());
-        }
-        machine.confirmed(poll().confirmed(machine.offer(), holders));
+        return partition.isServing() && group != null && group.term() == log.term() ? group : null;
     }
 
-    private void offer() {
+    private List<NodeId> others(ControlGroup group) {
+        return group.holders().stream().filter(node -> !node.equals(log.node())).toList();
+    }
+
+    private void confirm(ControlGroup group) {
+        // A leaving node cleans nothing, and may return with its old data.
+        if (group.leaving().isEmpty()) {
+            machine.confirmed(poll().confirmed(machine.offer(), others(group)));
+        }
+    }
+
+    private void offer(ControlGroup group) {
         Marks offer = machine.offer();
         Duration tombstoneTime = partition.spec().retention().tombstoneTime();
-        for (NodeId node :
-                poll().toAsk(offer, log.cleaning().others(), tombstoneTime, clock.millis())) {
+        for (NodeId node : poll().toAsk(offer, others(group), tombstoneTime, clock.millis())) {
             log.cleaning().send(node, new CleanQuery(log.term(), offer));
         }
     }

@@ -9,10 +9,13 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.Compaction;
+import io.hadron.control.stream.KafkaEnds;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.model.KafkaMarker;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.ProducerEpoch;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.partition.PartitionLimits;
@@ -29,6 +32,7 @@ import io.hadron.proto.batch.GapBatch;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.peer.KafkaTxItems;
 import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.proto.wire.peer.TxDecision;
 import io.hadron.storage.ReadOutcome;
@@ -158,6 +162,25 @@ class CleanerTest {
                         batch.isTransactional()
                                 || batch.producer().isPresent()
                                 || ControlBatch.typeOf(batch) == ControlBatch.MARKER);
+    }
+
+    @Test
+    void onlyTheLastMarkerOfAKafkaProducerStays() {
+        var producer = new ProducerEpoch(TransactionIds.firstOfKafka(0), 0);
+        for (int number = 1; number <= 3; number++) {
+            var end =
+                    KafkaTxItems.newBuilder()
+                            .addEnds(KafkaEnds.message(new KafkaMarker(producer, number, true)));
+            trio.leader().received(TransactionMessage.newBuilder().setKafka(end).build());
+            trio.settle();
+        }
+        trio.pass(LONG);
+        trio.refill(3);
+        assertThat(batches(3))
+                .filteredOn(batch -> ControlBatch.typeOf(batch) == ControlBatch.KAFKA_MARKER)
+                .hasSize(1);
+        assertThat(trio.node(3).partition.transactions().lastMarkers().hasEnded(producer.id(), 3))
+                .isTrue();
     }
 
     @Test
