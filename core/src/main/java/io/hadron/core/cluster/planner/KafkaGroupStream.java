@@ -1,24 +1,28 @@
 package io.hadron.core.cluster.planner;
 
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
-import java.time.Duration;
-import java.util.List;
-import io.hadron.core.cluster.MetadataView;
-import org.jspecify.annotations.Nullable;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** Plans the system stream with the members and offsets of Kafka's consumer groups. */
 public final class KafkaGroupStream {
     public static final QualifiedName NAME = SystemStreams.KAFKA_GROUPS;
 
-    /** Spreads evenly over 1, 2, 3, 4 and 6 nodes. A change would move groups from their offsets. */
+    /**
+     * Spreads evenly over 1, 2, 3, 4 and 6 nodes. A change would move groups from their offsets.
+     */
     public static final int PARTITIONS = 12;
 
     /** A new coordinator reads the whole partition, so replaced records must go soon. */
-    private static final Retention RETENTION = new Retention(null, null);
+    private static final Retention RETENTION =
+            Retention.COMPACTED.compacted(Duration.ofSeconds(10), Duration.ofHours(1));
 
     private KafkaGroupStream() {}
 
@@ -37,7 +41,9 @@ public final class KafkaGroupStream {
     /** Returns the change that creates the stream. */
     public static ChangeSet creation(MetadataView view) {
         return SystemStreams.creation(
-                List.of(SystemStreams.stream(NAME, PARTITIONS, SystemStreams.possible(view), RETENTION)),
+                List.of(
+                        SystemStreams.stream(
+                                NAME, PARTITIONS, SystemStreams.possible(view), RETENTION)),
                 view.schemaVersion());
     }
 }
