@@ -152,7 +152,17 @@ public enum Method {
     /** SecurityRequest, SecurityResponse. Lets nodes start in weaker modes again. */
     SECURITY_UNDO(86),
     /** SecurityRequest, NodeSecurity of the answering node. */
-    SECURITY_NODE(87);
+    SECURITY_NODE(87),
+    /** Lists a page of the groups of Kafka's clients. */
+    KAFKA_GROUP_LIST(90),
+    /** Shows one of Kafka's groups. */
+    KAFKA_GROUP_DESCRIBE(91),
+    /** Moves one of Kafka's groups. */
+    KAFKA_GROUP_SEEK(92),
+    /** Deletes one of Kafka's groups. */
+    KAFKA_GROUP_DELETE(93),
+    /** Between nodes: asks a coordinator of Kafka's groups, or a leader for lags. */
+    KAFKA_GROUP_NODE(94);
 
     private static final Method[] BY_NUMBER;
 

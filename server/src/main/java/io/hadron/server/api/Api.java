@@ -92,6 +92,7 @@ public final class Api {
                         DataOperations.TABLE,
                         AdminOperations.TABLE,
                         AccessOperations.TABLE,
+                        KafkaGroupOperations.TABLE,
                         SecureOperations.TABLE)
                 .flatMap(Table::rows)
                 .toList();
@@ -100,6 +101,10 @@ public final class Api {
     /** The audit trail of this node. Operations are recorded without a call. */
     public AuditQueue audit() {
         return handlers.audit;
+    }
+
+    public KafkaGroupHost kafkaGroups() {
+        return handlers.kafkaGroups;
     }
 
     public SystemStreamUse systemStreams() {

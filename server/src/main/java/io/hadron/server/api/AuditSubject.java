@@ -11,6 +11,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.DelayedRequest;
 import io.hadron.proto.wire.GroupSeekRequest;
+import io.hadron.proto.wire.KafkaGroupRequest;
 import io.hadron.proto.wire.NodeModeRequest;
 import io.hadron.proto.wire.NodeRemoveRequest;
 import io.hadron.proto.wire.NodeSetRequest;
@@ -25,6 +26,7 @@ import io.hadron.proto.wire.TxRequest;
 import io.hadron.proto.wire.UserCreateRequest;
 import io.hadron.proto.wire.UserDeleteRequest;
 import io.hadron.proto.wire.UserPasswordRequest;
+import io.hadron.server.api.access.KafkaGroupNeeds;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Target;
 import java.time.Instant;
@@ -63,6 +65,8 @@ record AuditSubject(List<String> objects, String detail) {
                             ? new AuditSubject(List.of(), "own password")
                             : one("User/" + user.getName(), "");
             case UserDeleteRequest user -> one("User/" + user.getName(), "");
+            case KafkaGroupRequest group ->
+                    one(KafkaGroupNeeds.subject(group.getId()), move(group));
             case TxQuestion question ->
                     one("Transaction/" + TransactionIds.text(question.getId()), "");
             case null, default ->
@@ -97,6 +101,12 @@ record AuditSubject(List<String> objects, String detail) {
                             + instances(order);
             case null, default -> "";
         };
+    }
+
+    private static String move(KafkaGroupRequest seek) {
+        return (seek.getStream().isEmpty() ? "" : seek.getStream() + ", ")
+                + (seek.hasPartition() ? "partition " + seek.getPartition() + ", " : "")
+                + (seek.hasStart() ? "to " + start(seek.getStart()) : "");
     }
 
     private static String start(Start start) {

@@ -25,6 +25,9 @@ enum Audited {
             // Questions.
             case "METADATA", "WATCH_METADATA", "OFFSET", "PLAN", "LINT", "GET", "DESCRIBE" -> NOT;
             case "BACKLOG", "GROUP_LIST", "GROUP_DESCRIBE", "GROUP_DELAYED", "EXPLAIN" -> NOT;
+            case "KAFKA_GROUP_LIST", "KAFKA_GROUP_DESCRIBE" -> NOT;
+            // The node that the client has asked records the change.
+            case "KAFKA_GROUP_NODE" -> NOT;
             case "PIPELINE_FIND", "PIPELINE_FIGURES", "PIPELINE_INSTANCES" -> NOT;
             case "TX_LIST", "TX_DESCRIBE", "STATUS", "NODE_GROUPS", "AUDIT" -> NOT;
             case "TOKEN_LIST", "USER_LIST", "WHO_AM_I", "ACCESS_SYNC", "SECURITY_STATUS" -> NOT;

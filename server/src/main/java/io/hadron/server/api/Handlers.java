@@ -37,6 +37,7 @@ final class Handlers {
     final SchemaAnswers schema;
     final ChangeAnswers changes;
     final GroupAnswers groups;
+    final KafkaGroupHost kafkaGroups;
     final ProducerIds producerIds;
     final AuthParts auth;
     final AccessChanges accessChanges;
@@ -79,6 +80,7 @@ final class Handlers {
         this.cluster = new ClusterAnswers(metadata, fresh, config.limits().recordBytes());
         this.watches = new MetadataWatches(cluster, virtualThreads);
         this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions, node.cluster());
+        this.kafkaGroups = new KafkaGroupHost(node, lookup, fresh);
         this.schema =
                 new SchemaAnswers(
                         metadata,

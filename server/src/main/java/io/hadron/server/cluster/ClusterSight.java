@@ -11,6 +11,8 @@ import io.hadron.proto.wire.AccessSyncRequest;
 import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.proto.wire.KafkaNodeRequest;
+import io.hadron.proto.wire.KafkaNodeResponse;
 import io.hadron.proto.wire.NodeSecurity;
 import io.hadron.server.config.HostPort;
 import java.io.IOException;
@@ -82,6 +84,16 @@ public interface ClusterSight {
      * @throws IOException if the node does not answer, or is too old for the question
      */
     default BacklogResponse backlog(NodeInfo node, BacklogRequest request) throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
+    }
+
+    /**
+     * Asks another node about Kafka's groups. Blocks.
+     *
+     * @throws IOException if the node does not answer
+     */
+    default KafkaNodeResponse kafkaGroups(NodeInfo node, KafkaNodeRequest request)
+            throws IOException {
         throw new IOException("node " + node.id() + " is out of reach");
     }
 

@@ -18,6 +18,8 @@ import io.hadron.proto.wire.AccessSyncRequest;
 import io.hadron.proto.wire.AccessSyncResponse;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.proto.wire.KafkaNodeRequest;
+import io.hadron.proto.wire.KafkaNodeResponse;
 import io.hadron.proto.wire.NodeSecurity;
 import io.hadron.proto.wire.SecurityRequest;
 import io.hadron.server.config.HostPort;
@@ -159,6 +161,12 @@ final class MemberSight implements ClusterSight {
     @Override
     public BacklogResponse backlog(NodeInfo node, BacklogRequest request) throws IOException {
         return ask(node, Method.BACKLOG, request, BacklogResponse.parser());
+    }
+
+    @Override
+    public KafkaNodeResponse kafkaGroups(NodeInfo node, KafkaNodeRequest request)
+            throws IOException {
+        return ask(node, Method.KAFKA_GROUP_NODE, request, KafkaNodeResponse.parser());
     }
 
     @Override

@@ -140,7 +140,7 @@ public final class BrokerMetrics implements AutoCloseable {
         return new NodeFigures(
                 new NodeFigures.Row("", streams.totals(), gauges),
                 byStream.rows(ofConsumers),
-                lags.stream().map(GroupLagCollector::row).toList(),
+                GroupLagCollector.rows(lags),
                 pipelines.stageRows(running),
                 running.entrySet().stream().map(PipelineCollector::row).toList());
     }

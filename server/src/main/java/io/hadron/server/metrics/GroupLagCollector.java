@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -68,7 +69,24 @@ final class GroupLagCollector implements MultiCollector {
         return MetricSnapshots.of(messages.build(), seconds.build(), omitted);
     }
 
-    static NodeFigures.Row row(GroupLag lag) {
+    /** A group of Kafka's clients has a lag for each of its streams, but one row. */
+    static List<NodeFigures.Row> rows(List<GroupLag> lags) {
+        Map<String, GroupLag> byGroup = new LinkedHashMap<>();
+        lags.forEach(lag ->
+                byGroup.merge(lag.namespace() + "/" + lag.group(), lag, GroupLagCollector::sum));
+        return byGroup.values().stream().map(GroupLagCollector::row).toList();
+    }
+
+    private static GroupLag sum(GroupLag one, GroupLag other) {
+        return new GroupLag(
+                one.namespace(),
+                one.group(),
+                "",
+                one.messages() + other.messages(),
+                Math.max(one.millis(), other.millis()));
+    }
+
+    private static NodeFigures.Row row(GroupLag lag) {
         Map<Integer, Map<String, Long>> partitions = new HashMap<>();
         lag.delivered()
                 .forEach((index, count) -> partitions.put(index, Map.of("recordsOut", count)));

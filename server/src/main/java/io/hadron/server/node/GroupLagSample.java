@@ -8,6 +8,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.server.api.KafkaGroupHost;
 import io.hadron.server.metrics.GroupLag;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,8 +35,10 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
 
     private final Supplier<MetadataView> metadata;
     private final Partitions partitions;
+    private final KafkaGroupHost kafka;
 
-    GroupLagSample(Supplier<MetadataView> metadata, Partitions partitions) {
+    GroupLagSample(Supplier<MetadataView> metadata, Partitions partitions, KafkaGroupHost kafka) {
+        this.kafka = kafka;
         this.metadata = metadata;
         this.partitions = partitions;
     }
@@ -63,7 +66,7 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
                 CompletableFuture.allOf(questions.values().toArray(CompletableFuture<?>[]::new))
                         .completeOnTimeout(null, PATIENCE_MS, TimeUnit.MILLISECONDS)
                         .join();
-        List<GroupLag> lags = new ArrayList<>();
+        List<GroupLag> lags = new ArrayList<>(kafka.lags());
         questions.forEach((group, question) -> {
             List<Lag> parts = question.getNow(List.of());
             if (!parts.isEmpty()) {

@@ -119,7 +119,7 @@ public final class HadronNode implements AutoCloseable {
         groups.member().onCall(new MemberRequests(api, brokers.bound()));
         serve(gate);
         startHousekeeping(storage);
-        sampleGroups(identity, peers);
+        sampleGroups(identity, peers, api);
         parts.add(http.gateway())
                 .open(
                         new NodeGatewayHost(
@@ -328,10 +328,10 @@ public final class HadronNode implements AutoCloseable {
                         metrics));
     }
 
-    private void sampleGroups(NodeIdentity identity, @Nullable NettyPeerNetwork peers) {
+    private void sampleGroups(NodeIdentity identity, @Nullable NettyPeerNetwork peers, Api api) {
         metrics.gauge("hadron.build.info", "The version of this node", "version", version, () -> 1);
         metrics.pipelines().source(new PipelineSample(partitions));
-        metrics.groupLag(new GroupLagSample(controller::metadata, partitions));
+        metrics.groupLag(new GroupLagSample(controller::metadata, partitions, api.kafkaGroups()));
         metrics.replication(
                 () -> peers == null ? List.of() : peers.figures(),
                 new ReplicationSample(identity.self(), controller::metadata, partitions));

@@ -14,6 +14,7 @@ import io.hadron.server.api.AdminOperations;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Input;
+import io.hadron.server.api.KafkaGroupOperations;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.SecureOperations;
 import io.hadron.server.cluster.ClusterSight;
@@ -27,6 +28,7 @@ record MemberRequests(Api api, HostPort bound) implements NodeCalls.Receiver {
     private static final List<Unary<?, ?>> OPERATIONS =
             List.of(
                     AdminOperations.BACKLOG,
+                    KafkaGroupOperations.KAFKA_GROUP_NODE,
                     AccessOperations.ACCESS_SYNC,
                     SecureOperations.SECURITY_NODE);
 

@@ -19,6 +19,8 @@ class AuditedTest {
                         "GROUP_PAUSE",
                         "GROUP_RESUME",
                         "GROUP_SEEK",
+                        "KAFKA_GROUP_SEEK",
+                        "KAFKA_GROUP_DELETE",
                         "GROUP_CANCEL",
                         "TX_ABORT",
                         "PIPELINE_ORDER",
