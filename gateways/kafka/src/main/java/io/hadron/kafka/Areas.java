@@ -3,6 +3,7 @@ package io.hadron.kafka;
 import io.hadron.kafka.api.Area;
 import io.hadron.kafka.records.RecordsArea;
 import io.hadron.kafka.topic.TopicArea;
+import io.hadron.kafka.group.GroupArea;
 import io.hadron.kafka.transaction.TransactionArea;
 import io.hadron.server.gateway.KafkaHost;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class Areas {
         areas.add(new TopicArea(host));
         areas.add(new TransactionArea(host));
         areas.add(new RecordsArea());
+        areas.add(new GroupArea(host));
         return areas;
     }
 }

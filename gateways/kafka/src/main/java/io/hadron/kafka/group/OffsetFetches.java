@@ -1,0 +1,80 @@
+package io.hadron.kafka.group;
+
+import io.hadron.kafka.api.Exchange;
+import io.hadron.kafka.group.coordinator.Coordinator;
+import io.hadron.kafka.topic.Topics;
+import io.hadron.server.api.access.KafkaGroupNeeds;
+import io.hadron.server.api.access.Right;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
+import org.apache.kafka.common.requests.OffsetFetchResponse;
+import org.apache.kafka.coordinator.group.GroupCoordinator;
+
+/** Answers OffsetFetch. Only a loaded coordinator may say that a partition has no offset. */
+record OffsetFetches(Coordinator coordinator) {
+
+    void fetch(Exchange<OffsetFetchRequest> exchange) throws InterruptedException {
+        GroupCall call = new GroupCall(exchange);
+        call.answer(
+                GroupCall.each(
+                        exchange.request().groups(),
+                        group -> fetch(exchange, call, group.duplicate()),
+                        (group, error) ->
+                                OffsetFetchResponse.groupError(group, error, exchange.version())),
+                groups -> new OffsetFetchResponse.Builder(groups).build(exchange.version()));
+    }
+
+    private CompletableFuture<OffsetFetchResponseGroup> fetch(
+            Exchange<OffsetFetchRequest> exchange, GroupCall call, OffsetFetchRequestGroup asked)
+            throws InterruptedException {
+        GroupCoordinator groups =
+                call.enter(coordinator, asked.groupId(), KafkaGroupNeeds.view(asked.groupId()));
+        coordinator.awaitTopics();
+        List<OffsetFetchResponseTopics> forbidden = new ArrayList<>();
+        if (asked.topics() != null) {
+            List<OffsetFetchRequestTopics> allowed = new ArrayList<>();
+            for (OffsetFetchRequestTopics topic : asked.topics()) {
+                if (call.refusal(Topics.needs(Right.VIEW, topic.name())) == null) {
+                    // The id hides the offsets of an earlier topic with this name.
+                    allowed.add(topic.setTopicId(call.idOf(topic.name())));
+                } else {
+                    forbidden.add(forbidden(topic));
+                }
+            }
+            asked.setTopics(allowed);
+        }
+        return groups.fetchOffsets(exchange.context(), asked, exchange.request().requireStable())
+                .thenApply(found -> {
+                    if (found.errorCode() != 0) {
+                        return found;
+                    }
+                    var shown =
+                            found.topics().stream()
+                                    .filter(topic ->
+                                            asked.topics() != null || call.shows(topic.name()));
+                    return found.setTopics(Stream.concat(shown, forbidden.stream()).toList());
+                });
+    }
+
+    private static OffsetFetchResponseTopics forbidden(OffsetFetchRequestTopics topic) {
+        OffsetFetchResponseTopics answer = new OffsetFetchResponseTopics().setName(topic.name());
+        for (int index : topic.partitionIndexes()) {
+            answer.partitions()
+                    .add(
+                            new OffsetFetchResponsePartitions()
+                                    .setPartitionIndex(index)
+                                    .setCommittedOffset(-1)
+                                    .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,92 @@
+package io.hadron.kafka.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.kafka.fixture.TestCluster;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MembersTest {
+    private final TestCluster cluster = TestCluster.single();
+    private final RawGroup group = new RawGroup(cluster);
+    private final String topic = cluster.newTopic(2);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void membersSharePartitionsAndGoOnAfterTheCommit(String protocol) {
+        group.publish(topic, 0, "a");
+        group.publish(topic, 1, "b");
+        try (var second = group.consumer(protocol)) {
+            try (var first = group.consumer(protocol)) {
+                first.subscribe(List.of(topic));
+                assertThat(RawGroup.take(first, 2)).containsExactlyInAnyOrder("a", "b");
+                first.commitSync();
+                second.subscribe(List.of(topic));
+                TestCluster.until(() ->
+                        RawGroup.assigned(first).size() * RawGroup.assigned(second).size() == 1);
+                assertThat(first.assignment()).doesNotContainAnyElementsOf(second.assignment());
+                assertThat(
+                                group.errors(
+                                        new DeleteGroupsRequestData()
+                                                .setGroupsNames(List.of(group.id())),
+                                        2))
+                        .containsOnly(Errors.NON_EMPTY_GROUP);
+            }
+            TestCluster.until(() -> RawGroup.assigned(second).size() == 2);
+            group.publish(topic, 0, "c");
+            group.publish(topic, 1, "d");
+            assertThat(RawGroup.take(second, 2)).containsExactlyInAnyOrder("c", "d");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void staticMemberReturnsWithoutARebalance(String protocol) {
+        Set<Integer> generations = new HashSet<>();
+        for (int life = 0; life < 2; life++) {
+            try (var member = group.consumer(protocol, "group.instance.id=one")) {
+                member.subscribe(List.of(topic));
+                TestCluster.until(() -> RawGroup.assigned(member).size() == 2);
+                generations.add(member.groupMetadata().generationId());
+            }
+        }
+        assertThat(generations).hasSize(1);
+    }
+
+    @Test
+    void assignmentFollowsTheTopic() throws Exception {
+        try (var member = group.consumer("consumer")) {
+            member.subscribe(List.of(topic));
+            TestCluster.until(() -> RawGroup.assigned(member).size() == 2);
+            cluster.admin()
+                    .createPartitions(Map.of(topic, NewPartitions.increaseTo(3)))
+                    .all()
+                    .get();
+            TestCluster.until(() -> RawGroup.assigned(member).size() == 3);
+            cluster.admin().deleteTopics(List.of(topic)).all().get();
+            TestCluster.until(() -> RawGroup.assigned(member).isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[", "(((a{1000}){1000}){1000})"})
+    void refusesBadPatterns(String pattern) {
+        var join =
+                new ConsumerGroupHeartbeatRequestData()
+                        .setGroupId(group.id())
+                        .setMemberId("m")
+                        .setRebalanceTimeoutMs(1_000)
+                        .setSubscribedTopicRegex(pattern);
+        assertThat(group.errors(join.setTopicPartitions(List.of()), 1))
+                .containsOnly(Errors.INVALID_REGULAR_EXPRESSION);
+    }
+}
