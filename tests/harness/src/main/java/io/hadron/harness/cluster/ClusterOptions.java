@@ -15,6 +15,7 @@ import java.util.TreeMap;
 public record ClusterOptions(
         int nodes, boolean proxied, boolean secure, Map<String, String> settings) {
     private static final int MAX_NODES = 9;
+    private static final String KAFKA = "HADRON_KAFKA_ENABLED";
 
     public ClusterOptions {
         if (nodes < 1 || nodes > MAX_NODES) {
@@ -36,6 +37,15 @@ public record ClusterOptions(
     /** Returns a copy whose nodes require TLS and tokens. */
     public ClusterOptions secured() {
         return new ClusterOptions(nodes, proxied, true, settings);
+    }
+
+    /** Returns a copy whose nodes have Kafka listeners, which the load then uses. */
+    public ClusterOptions withKafka() {
+        return with(KAFKA, "true");
+    }
+
+    boolean hasKafka() {
+        return Boolean.parseBoolean(settings.get(KAFKA));
     }
 
     /** Returns a copy with one more setting. */

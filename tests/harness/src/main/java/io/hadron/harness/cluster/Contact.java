@@ -3,6 +3,7 @@ package io.hadron.harness.cluster;
 import io.hadron.client.ClientBuilder;
 import io.hadron.client.HadronClient;
 import io.hadron.client.TlsOptions;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +11,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token null = anonymous
  * @param tls null = plain connections
+ * @param kafka the settings by which Kafka's clients connect; empty = the load uses the native
+ *     client
  */
-public record Contact(String url, @Nullable String token, @Nullable TlsOptions tls) {
+public record Contact(
+        String url, @Nullable String token, @Nullable TlsOptions tls, Map<String, String> kafka) {
+    public Contact(String url, @Nullable String token, @Nullable TlsOptions tls) {
+        this(url, token, tls, Map.of());
+    }
+
+    public boolean speaksKafka() {
+        return !kafka.isEmpty();
+    }
+
     public Contact withToken(@Nullable String other) {
         return new Contact(url, other, tls);
     }

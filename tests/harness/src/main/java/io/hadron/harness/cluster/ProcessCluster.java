@@ -18,12 +18,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the nodes as processes on loopback ports of this machine. */
 public final class ProcessCluster implements StartableCluster, Network {
     /** Keeps foreign nodes out of the test cluster. */
     static final String SECRET = "harness-secret-of-no-worth";
+
+    private static final String KAFKA_PORT = "HADRON_KAFKA_ADVERTISED_PORT";
 
     private final ClusterOptions options;
     private final Path work;
@@ -37,7 +40,7 @@ public final class ProcessCluster implements StartableCluster, Network {
     /** Other threads read this list. */
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
-    private final List<Map<LinkKind, FaultProxy>> proxies = new ArrayList<>();
+    private final List<List<FaultProxy>> proxies = new ArrayList<>();
 
     /**
      * Creates a cluster without starting it.
@@ -95,8 +98,24 @@ public final class ProcessCluster implements StartableCluster, Network {
     @Override
     public Contact contact(IntPredicate which) {
         return options.secure()
-                ? new Contact(url(which), secrets().adminToken(), secrets().tls())
-                : StartableCluster.super.contact(which);
+                ? new Contact(
+                        url(which), secrets().adminToken(), secrets().tls(), kafkaSettings(which))
+                : new Contact(url(which), null, null, kafkaSettings(which));
+    }
+
+    private Map<String, String> kafkaSettings(IntPredicate which) {
+        if (!options.hasKafka()) {
+            return Map.of();
+        }
+        Map<String, String> all =
+                new TreeMap<>(options.secure() ? secrets().kafkaSettings() : Map.of());
+        all.put(
+                "bootstrap.servers",
+                nodes.stream()
+                        .filter(node -> which.test(node.index()))
+                        .map(node -> "127.0.0.1:" + node.setting(KAFKA_PORT))
+                        .collect(Collectors.joining(",")));
+        return all;
     }
 
     @Override
@@ -117,7 +136,7 @@ public final class ProcessCluster implements StartableCluster, Network {
             before.put(LinkKind.CONTROLLER, proxy(index, LinkKind.CONTROLLER, controller));
             before.put(LinkKind.PEER, proxy(index, LinkKind.PEER, peer));
         }
-        proxies.add(before);
+        proxies.add(new ArrayList<>(before.values()));
         FaultProxy front = before.get(LinkKind.CLIENT);
         int advertised = front == null ? client : front.port();
         var node =
@@ -136,6 +155,9 @@ public final class ProcessCluster implements StartableCluster, Network {
             node.set("HADRON_LISTEN_ADVERTISED_PORT", Integer.toString(advertised));
         }
         settingsOfMany(node, peer, before);
+        if (options.hasKafka()) {
+            addKafkaPort(node);
+        }
         if (options.secure()) {
             node.set("HADRON_SECURITY_MODE", "required");
             node.set("HADRON_CLUSTER_SECRET", secrets().clusterSecret());
@@ -145,6 +167,17 @@ public final class ProcessCluster implements StartableCluster, Network {
         preparation.prepare(node);
         nodes.add(node);
         return node;
+    }
+
+    private void addKafkaPort(Node node) {
+        int port = LocalPorts.free();
+        node.set("HADRON_KAFKA_PORT", Integer.toString(port));
+        if (options.proxied()) {
+            FaultProxy front = proxy(node.index(), LinkKind.CLIENT, port);
+            proxies.get(node.index()).add(front);
+            port = front.port();
+        }
+        node.set(KAFKA_PORT, Integer.toString(port));
     }
 
     private void settingsOfMany(Node node, int peer, Map<LinkKind, FaultProxy> before) {
@@ -196,10 +229,10 @@ public final class ProcessCluster implements StartableCluster, Network {
     @Override
     public void reset(int one, int other) {
         if (one > Way.OUTSIDE) {
-            proxies.get(one).values().forEach(proxy -> proxy.reset(other));
+            proxies.get(one).forEach(proxy -> proxy.reset(other));
         }
         if (other > Way.OUTSIDE) {
-            proxies.get(other).values().forEach(proxy -> proxy.reset(one));
+            proxies.get(other).forEach(proxy -> proxy.reset(one));
         }
     }
 
@@ -228,6 +261,6 @@ public final class ProcessCluster implements StartableCluster, Network {
             }
         }
         links.heal();
-        proxies.forEach(each -> each.values().forEach(FaultProxy::close));
+        proxies.forEach(each -> each.forEach(FaultProxy::close));
     }
 }

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.jspecify.annotations.Nullable;
 
 /** The certificates, the secret and the admin's token of a secured cluster. */
@@ -43,6 +45,19 @@ public final class Secrets {
     /** Returns the options of a client that trusts the nodes. */
     public TlsOptions tls() {
         return TlsOptions.defaults().withAuthorities(certificates.authority());
+    }
+
+    /** Returns the settings of a Kafka client that trusts the nodes, and may do everything. */
+    Map<String, String> kafkaSettings() {
+        return Map.ofEntries(
+                Map.entry("security.protocol", "SASL_SSL"),
+                Map.entry("ssl.truststore.type", "PEM"),
+                Map.entry("ssl.truststore.location", certificates.authority().toString()),
+                Map.entry("sasl.mechanism", "PLAIN"),
+                Map.entry(
+                        "sasl.jaas.config",
+                        "%s required username=\"admin\" password=\"%s\";"
+                                .formatted(PlainLoginModule.class.getName(), adminToken())));
     }
 
     /** Sets {@code listen.tls} for the node's next starts. */

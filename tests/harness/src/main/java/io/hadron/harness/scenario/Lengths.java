@@ -90,7 +90,7 @@ public final class Lengths {
 
     /** Returns the duration of a scenario with its full number of rounds; null = unknown. */
     static @Nullable Duration of(Scenario scenario, boolean brief) {
-        Round round = ROUNDS.get(scenario.id());
+        Round round = ROUNDS.get(KafkaScenarios.original(scenario.id()));
         if (round == null) {
             return null;
         }

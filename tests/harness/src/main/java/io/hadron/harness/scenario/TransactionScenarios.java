@@ -135,7 +135,10 @@ final class TransactionScenarios {
             awaitMoving();
         }
         load.end();
-        Stage.await(CONVERGES_WITHIN, () -> load.unfinished().isEmpty());
+        // A Kafka group moves the tokens of a partition one after the other.
+        Stage.await(
+                trial.speaksKafka() ? MOVES_WITHIN : CONVERGES_WITHIN,
+                () -> load.unfinished().isEmpty());
         stage.judge(load.finish());
         load.errors().forEach(error -> trial.problem("a transaction failed with " + error));
         trial.note(

@@ -30,6 +30,7 @@ public final class Trial implements AutoCloseable {
     private final List<String> notes = new ArrayList<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private long operations;
+    private boolean kafka;
 
     Trial(TrialOptions options, Path work, PrintStream out) {
         this.options = options;
@@ -101,6 +102,15 @@ public final class Trial implements AutoCloseable {
         out.println("  " + what);
     }
 
+    /** Lets the load of all later stages use Kafka's Java client. */
+    void speakKafka() {
+        kafka = true;
+    }
+
+    boolean speaksKafka() {
+        return kafka;
+    }
+
     void operated(long count) {
         operations += count;
     }
@@ -151,7 +161,7 @@ public final class Trial implements AutoCloseable {
         for (Map.Entry<String, String> setting : options.settings().entrySet()) {
             all = all.with(setting.getKey(), setting.getValue());
         }
-        return all;
+        return kafka ? all.withKafka() : all;
     }
 
     Result result(String id, long seconds) {

@@ -1,10 +1,5 @@
 package io.hadron.harness.workload;
 
-import io.hadron.client.Event;
-import io.hadron.client.HadronClient;
-import io.hadron.client.HadronException;
-import io.hadron.client.Publisher;
-import io.hadron.client.PublisherOptions;
 import io.hadron.harness.cluster.Contact;
 import io.hadron.history.Observation;
 import java.util.List;
@@ -54,12 +49,7 @@ public final class Producer {
     }
 
     private void produce() {
-        PublisherOptions options =
-                PublisherOptions.defaults()
-                        .withAcks(spec.acks())
-                        .withDeliveryTimeout(spec.deliveryTimeout());
-        try (HadronClient client = Workload.connect(contact, name);
-                Publisher publisher = client.publisher(WorkloadSpec.STREAM, options)) {
+        try (Outlet publisher = Outlet.open(contact, name, spec)) {
             long next = System.nanoTime();
             for (int order = 0; going && load.has(order); order++) {
                 room.acquireUninterruptibly();
@@ -79,7 +69,7 @@ public final class Producer {
         }
     }
 
-    private void send(Publisher publisher, int order) {
+    private void send(Outlet publisher, int order) {
         String value = name + "-" + order;
         if (load.large()) {
             value = Values.large(value);
@@ -88,19 +78,13 @@ public final class Producer {
         int partition = load.partitions().get((number + order) % load.partitions().size());
         long start = Recorder.now();
         var sender = new Observation.Sender(name, number, order);
-        Event event = Event.record(Integer.toString(order % 64), value).partition(partition);
-        try {
-            var _ =
-                    publisher
-                            .publishAsync(event)
-                            .whenComplete((receipt, error) -> {
-                                recorder.produced(sender, partition, told, start, receipt, error);
-                                room.release();
-                            });
-        } catch (HadronException e) {
-            recorder.produced(sender, partition, told, start, null, e);
-            room.release();
-        }
+        var _ =
+                publisher
+                        .send(partition, Integer.toString(order % 64), value)
+                        .whenComplete((offset, error) -> {
+                            recorder.produced(sender, partition, told, start, offset, error);
+                            room.release();
+                        });
     }
 
     /** Returns the number of writes without a result. */

@@ -3,7 +3,6 @@ package io.hadron.harness.workload;
 import io.hadron.client.Delivery;
 import io.hadron.client.HadronException;
 import io.hadron.client.Message;
-import io.hadron.client.Receipt;
 import io.hadron.history.History;
 import io.hadron.history.Observation;
 import io.hadron.history.Outcome;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,10 +81,10 @@ public final class Recorder {
             int partition,
             String value,
             long start,
-            @Nullable Receipt receipt,
+            @Nullable Long offset,
             @Nullable Throwable error) {
         operations.incrementAndGet();
-        Outcome outcome = receipt != null ? Outcome.OK : outcome(error);
+        Outcome outcome = offset != null ? Outcome.OK : outcome(error);
         long end = now();
         history.add(
                 new Observation.Produced(
@@ -94,8 +94,8 @@ public final class Recorder {
                         mayBeLost,
                         new Span(start, end),
                         outcome,
-                        receipt == null ? -1 : receipt.offset()));
-        if (receipt != null) {
+                        offset == null ? -1 : offset));
+        if (offset != null) {
             acks.acked(partition, System.nanoTime());
         } else {
             if (outcome == Outcome.FAIL) {
@@ -192,6 +192,18 @@ public final class Recorder {
                         message.offset(),
                         message.term(),
                         Values.told(message.valueText())));
+    }
+
+    void read(String reader, ConsumerRecord<String, String> record) {
+        operations.incrementAndGet();
+        history.add(
+                new Observation.Read(
+                        reader,
+                        0,
+                        WorkloadSpec.partition(record.partition()),
+                        record.offset(),
+                        record.leaderEpoch().orElse(-1),
+                        Values.told(record.value())));
     }
 
     private static Observation.Message message(Delivery delivery) {

@@ -15,6 +15,7 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.TransactionList;
 import io.hadron.harness.cluster.Contact;
 import io.hadron.history.History;
+import io.hadron.history.Observation;
 import io.hadron.history.Observation.FinalTransactions;
 import io.hadron.history.Observation.Resolved;
 import io.hadron.history.Observation.Shown;
@@ -44,13 +45,14 @@ import java.util.stream.Stream;
 /**
  * Clients that pass tokens on in transactions. Each transaction acks a token, publishes its
  * successor to the same stream, and writes two records to a ledger. Two groups watch the ledger,
- * one in each mode.
+ * one in each mode. With Kafka's client, a {@link KafkaMover} serves each partition, and a Kafka
+ * consumer watches too.
  */
 public final class TransactionLoad implements AutoCloseable {
     public static final String TOKENS = "tokens";
     public static final String LEDGER = "ledger";
 
-    private static final int PARTITIONS = 3;
+    static final int PARTITIONS = 3;
     private static final int TOKENS_PER_CLIENT = 6;
 
     /** Transactions a second of all clients together, if they took no time. */
@@ -85,6 +87,8 @@ public final class TransactionLoad implements AutoCloseable {
     private final AtomicLongArray lastCommit = new AtomicLongArray(PARTITIONS);
 
     private final AtomicLong longestPause = new AtomicLong();
+    private final AtomicLong tokensLeft = new AtomicLong();
+    private final boolean kafka;
     private volatile boolean ending;
     private volatile boolean closed;
 
@@ -103,6 +107,33 @@ public final class TransactionLoad implements AutoCloseable {
             lastCommit.set(i, System.nanoTime());
         }
         WATCHERS.forEach(this::watch);
+        tokensLeft.set((long) count * TOKENS_PER_CLIENT);
+        kafka = contact.speaksKafka();
+        if (kafka) {
+            startKafkaClients(contact, count, seed);
+        } else {
+            startNativeClients(contact, count, seed);
+        }
+    }
+
+    private void startKafkaClients(Contact contact, int count, long seed) {
+        int ids = Math.ceilDiv(count, PARTITIONS);
+        for (int i = 0; i < PARTITIONS; i++) {
+            history.add(new Watching("kafka", "default/" + LEDGER + "/" + i));
+            String name = "mover-" + i;
+            start(name, new KafkaMover(this, contact, name, ids, new Random(seed + i)));
+        }
+        start(
+                "watcher",
+                () ->
+                        KafkaClients.read(
+                                contact,
+                                LEDGER,
+                                () -> !closed,
+                                record -> note(new Shown("kafka", KafkaMover.written(record)))));
+    }
+
+    private void startNativeClients(Contact contact, int count, long seed) {
         Duration meanPause = Duration.ofSeconds((long) count * PARTITIONS).dividedBy(RATE);
         for (int i = 0; i < count; i++) {
             Consumer consumer =
@@ -112,13 +143,16 @@ public final class TransactionLoad implements AutoCloseable {
                             .maxInFlight(PARTITIONS)
                             .open();
             Random random = new Random(seed + i);
-            threads.add(
-                    Thread.ofPlatform()
-                            .name("mover-" + i)
-                            .uncaughtExceptionHandler(
-                                    (_, failure) -> errors.add(failure.toString()))
-                            .start(() -> work(consumer, random, meanPause)));
+            start("mover-" + i, () -> work(consumer, random, meanPause));
         }
+    }
+
+    private void start(String name, Runnable work) {
+        threads.add(
+                Thread.ofPlatform()
+                        .name(name)
+                        .uncaughtExceptionHandler((_, failure) -> errors.add(failure.toString()))
+                        .start(work));
     }
 
     private HadronClient connect(Contact contact) {
@@ -186,7 +220,8 @@ public final class TransactionLoad implements AutoCloseable {
             boolean stepwise = random.nextInt(4) == 0;
             publish(tx, LEDGER, random.nextInt(PARTITIONS), stepwise, records);
             publish(tx, LEDGER, random.nextInt(PARTITIONS), stepwise, records);
-            if (!ending) {
+            boolean last = ending;
+            if (!last) {
                 publish(tx, TOKENS, token.partition(), stepwise, records);
             }
             if (stepwise) {
@@ -204,7 +239,7 @@ public final class TransactionLoad implements AutoCloseable {
                                     records.get(i).value(),
                                     receipts.get(i).offset()));
                 }
-                committed(token.partition());
+                committed(token.partition(), last);
             }
         } catch (HadronException e) {
             failed(e);
@@ -224,7 +259,7 @@ public final class TransactionLoad implements AutoCloseable {
             int partition,
             boolean asksOffset,
             List<Written> records) {
-        String value = "v" + values.incrementAndGet();
+        String value = nextValue();
         PendingRecord record =
                 tx.publish(stream, Event.record((String) null, value).partition(partition));
         String place = record.stream() + "/" + partition;
@@ -234,7 +269,31 @@ public final class TransactionLoad implements AutoCloseable {
         }
     }
 
-    private void committed(int partition) {
+    String nextValue() {
+        return "v" + values.incrementAndGet();
+    }
+
+    void note(Observation observation) {
+        history.add(observation);
+    }
+
+    boolean isEnding() {
+        return ending;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void rolledBack() {
+        rollbacks.increment();
+    }
+
+    /**
+     * @param last whether the token got no successor
+     */
+    void committed(int partition, boolean last) {
+        tokensLeft.addAndGet(last ? -1 : 0);
         long now = System.nanoTime();
         longestPause.accumulateAndGet(now - lastCommit.getAndSet(partition, now), Math::max);
         commits.increment();
@@ -242,7 +301,7 @@ public final class TransactionLoad implements AutoCloseable {
 
     private void failed(HadronException error) {
         if (error.code() == ErrorCode.ROLLED_BACK) {
-            rollbacks.increment();
+            rolledBack();
         } else {
             errors.add(error.code() + " " + error.outcome());
         }
@@ -266,7 +325,10 @@ public final class TransactionLoad implements AutoCloseable {
     /** Names the transactions and groups that are not done. */
     public List<String> unfinished() {
         List<String> left = new ArrayList<>();
-        for (String group : List.of("movers", "passing", "waiting")) {
+        if (kafka && tokensLeft.get() > 0) {
+            left.add(tokensLeft + " tokens");
+        }
+        for (String group : kafka ? WATCHERS : List.of("movers", "passing", "waiting")) {
             var info = admin.admin().group(group);
             if (!info.isComplete() || info.lag() > 0) {
                 left.add(

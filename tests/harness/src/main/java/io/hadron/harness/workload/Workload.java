@@ -153,6 +153,14 @@ public final class Workload implements AutoCloseable {
     }
 
     private void read(Contact own, String name) {
+        if (own.speaksKafka()) {
+            KafkaClients.read(
+                    own,
+                    WorkloadSpec.STREAM,
+                    () -> goesOn(own),
+                    record -> recorder.read(name, record));
+            return;
+        }
         try (HadronClient client = connect(own, name)) {
             for (long session = 0; goesOn(own); session++) {
                 try (Reader reader =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
-import io.hadron.client.Receipt;
 import io.hadron.history.HistoryChecker;
 import io.hadron.history.Observation;
 import io.hadron.history.Observation.FinalRecord;
@@ -33,19 +32,19 @@ class PlantedBugsTest {
     private List<FinalRecord> write() {
         List<FinalRecord> log = new ArrayList<>();
         for (int i = 0; i < RECORDS; i++) {
-            write(i, new Receipt("default/work", 0, i, false), null);
+            write(i, (long) i, null);
             log.add(new FinalRecord(i, 1, "value-" + i));
         }
         return log;
     }
 
-    private void write(int order, @Nullable Receipt receipt, @Nullable Throwable error) {
+    private void write(int order, @Nullable Long offset, @Nullable Throwable error) {
         recorder.produced(
                 new Observation.Sender("producer-0", 0, order),
                 0,
                 "value-" + order,
                 Recorder.now(),
-                receipt,
+                offset,
                 error);
         long ended = Recorder.now();
         while (Recorder.now() == ended) {
@@ -133,8 +132,8 @@ class PlantedBugsTest {
 
     @Test
     void acksThatCameInTheWrongOrder() {
-        write(0, new Receipt("default/work", 0, 1, false), null);
-        write(1, new Receipt("default/work", 0, 0, false), null);
+        write(0, 1L, null);
+        write(1, 0L, null);
         List<FinalRecord> log =
                 List.of(new FinalRecord(0, 1, "value-1"), new FinalRecord(1, 1, "value-0"));
         assertThat(verdict(log)).containsExactly(Rule.P5_ORDER);
@@ -144,12 +143,7 @@ class PlantedBugsTest {
     void lossesThatAnAckLevelAllowsAreCounted() {
         var lenient = new Recorder(1, true);
         lenient.produced(
-                new Observation.Sender("producer-0", 0, 0),
-                0,
-                "gone",
-                Recorder.now(),
-                new Receipt("default/work", 0, 0, false),
-                null);
+                new Observation.Sender("producer-0", 0, 0), 0, "gone", Recorder.now(), 0L, null);
         lenient.history()
                 .add(
                         new Observation.FinalPartition(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
-import io.hadron.client.Receipt;
 import io.hadron.harness.scenario.Stage;
 import io.hadron.harness.workload.Recorder.Taken;
 import io.hadron.history.HistoryChecker;
@@ -64,7 +63,7 @@ class PlantedGroupBugsTest {
                     0,
                     "value-" + offset,
                     Recorder.now(),
-                    new Receipt("default/work", 0, offset, false),
+                    offset,
                     null);
             log.add(new FinalRecord(offset, 1, "value-" + offset));
             if (!List.of(others).contains(offset)) {
