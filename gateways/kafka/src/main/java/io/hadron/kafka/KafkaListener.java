@@ -4,8 +4,8 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.kafka.api.Area;
 import io.hadron.kafka.api.Routes;
 import io.hadron.kafka.net.Connections;
-import io.hadron.server.gateway.KafkaGateway;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaGateway;
+import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.network.ClientSocket;
 import io.netty.channel.ChannelHandler;
 import java.util.List;
@@ -29,7 +29,8 @@ public final class KafkaListener implements KafkaGateway {
     public static final class Provider implements KafkaGateway.Factory {
         @Override
         public KafkaGateway start(KafkaHost host) {
-            KafkaListener listener = new KafkaListener(host, Areas.of(host));
+            KafkaListener listener =
+                    new KafkaListener(host, Areas.of((io.hadron.server.gateway.KafkaHost) host));
             try {
                 listener.begin();
             } catch (RuntimeException e) {

@@ -1,7 +1,7 @@
 package io.hadron.server.node;
 
-import io.hadron.server.gateway.KafkaGateway;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaGateway;
+import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.network.KafkaPort;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;

@@ -17,7 +17,7 @@ import io.hadron.core.model.SecurityMode;
 import io.hadron.raft.ClusterController;
 import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.ServerConfig;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import io.hadron.storage.StoreIdentity;
 import java.util.Map;
 import java.util.TreeMap;

@@ -16,7 +16,7 @@ import io.hadron.server.api.Admissions;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Input;
 import io.hadron.server.auth.Credentials;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.network.ClientSocket;
 import io.hadron.server.network.Text;
 import java.util.Objects;

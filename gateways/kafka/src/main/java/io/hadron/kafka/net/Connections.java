@@ -3,7 +3,7 @@ package io.hadron.kafka.net;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.Routes;
 import io.hadron.kafka.auth.Login;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.network.ClientSocket;
 import io.netty.channel.ChannelHandler;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.hadron.server.gateway;
+package io.hadron.server.kafka;
 
 import io.hadron.server.network.ClientSocket;
 import io.netty.channel.ChannelHandler;
