@@ -19,7 +19,7 @@ public final class SimulateMain {
     private static final int USAGE = 2;
     private static final String USAGE_LINE =
             "usage: hadron simulate [--seeds N] [--from S] [--millis M] [--nodes N] [--clients N]"
-                    + " [--transactions] [--outbox] [--pipelines] [--compaction]"
+                    + " [--transactions] [--outbox] [--pipelines] [--compaction] [--kafka]"
                     + " [--without KIND,KIND] [--bug NAME] [--threads N] [--all] [--history] [--shrink] | --table";
 
     private SimulateMain() {}

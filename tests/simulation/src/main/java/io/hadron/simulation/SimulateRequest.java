@@ -33,6 +33,9 @@ final class SimulateRequest {
     @Option(names = "--compaction")
     boolean compaction;
 
+    @Option(names = "--kafka")
+    boolean kafka;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -58,6 +61,9 @@ final class SimulateRequest {
             options = options.withOutTable();
         } else if (transactions) {
             options = options.withTransactions();
+        }
+        if (kafka) {
+            options = options.withKafka();
         }
         return this;
     }

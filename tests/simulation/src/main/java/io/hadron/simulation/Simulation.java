@@ -67,6 +67,7 @@ public final class Simulation {
     private @Nullable OutTableRun table;
     private @Nullable PipelineRun pipeline;
     private @Nullable CompactionRun compaction;
+    private @Nullable KafkaRun kafka;
     private long events;
 
     private Simulation(SimulationOptions options) {
@@ -76,7 +77,7 @@ public final class Simulation {
         this.faults =
                 new Faults(
                         dice.split(),
-                        options.transactions()
+                        options.transactions() || options.load().hasKafka()
                                 ? mixture.withTransactionPoint(dice.split())
                                 : mixture);
         this.cluster =
@@ -134,7 +135,9 @@ public final class Simulation {
     }
 
     private boolean isLong() {
-        return options.load() == Load.PIPELINES || options.load() == Load.COMPACTION;
+        return options.load() == Load.PIPELINES
+                || options.load().hasKafka()
+                || options.load().hasCompaction();
     }
 
     private long faultyMs() {
@@ -178,8 +181,11 @@ public final class Simulation {
                             options.bug(),
                             faults.mixture());
         }
-        if (options.load() == Load.COMPACTION) {
+        if (options.load().hasCompaction()) {
             compaction = new CompactionRun(cluster, around, dice.split());
+        }
+        if (options.load().hasKafka()) {
+            kafka = new KafkaRun(cluster, scheduler, around, dice.split());
         }
         if (options.load() == Load.OUT_TABLE) {
             table =
@@ -205,6 +211,9 @@ public final class Simulation {
                     machine.checkInvariants();
                 }
                 cluster.checkMemory();
+                if (kafka != null) {
+                    problems.addAll(kafka.problems());
+                }
                 if (compaction != null) {
                     problems.addAll(compaction.problems());
                 }
@@ -232,6 +241,9 @@ public final class Simulation {
         producers.forEach(SimProducer::finish);
         members.forEach(SimMember::behave);
         operators.forEach(SimOperator::behave);
+        if (kafka != null) {
+            kafka.heal();
+        }
         if (compaction != null) {
             compaction.heal();
         }
@@ -277,6 +289,7 @@ public final class Simulation {
                 && cluster.isSettled()
                 && (transactions == null || transactions.isQuiet())
                 && (table == null || table.isQuiet())
+                && (kafka == null || kafka.unfinished().isEmpty())
                 && (compaction == null || compaction.unfinished().isEmpty())
                 && (pipeline == null || pipeline.isQuiet())
                 && machine.groups().stream().allMatch(group -> isDone(machine.status(group)));
@@ -307,6 +320,9 @@ public final class Simulation {
             return;
         }
         if (!isQuiet()) {
+            if (kafka != null) {
+                problems.addAll(kafka.unfinished());
+            }
             if (transactions != null) {
                 transactions
                         .unfinished()
@@ -363,6 +379,9 @@ public final class Simulation {
         }
         if (compaction != null) {
             problems.addAll(compaction.finish());
+        }
+        if (kafka != null) {
+            problems.addAll(kafka.finish());
         }
         long skew = 2 * faults.mixture().control().skewMs();
         new HistoryChecker(new Tolerance(0, 0, skew))

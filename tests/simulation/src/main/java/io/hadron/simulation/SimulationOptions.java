@@ -48,22 +48,22 @@ public record SimulationOptions(
 
     public SimulationOptions withBug(PlantedBug planted) {
         return new SimulationOptions(
-                seed,
-                faultyMs,
-                planted,
-                nodes,
-                clients,
-                without,
-                load.atLeast(
-                        planted.needsCompaction()
-                                ? Load.COMPACTION
-                                : planted.needsPipelines()
-                                        ? Load.PIPELINES
-                                        : planted.needsOutTable()
-                                                ? Load.OUT_TABLE
-                                                : planted.needsTransactions()
-                                                        ? Load.TRANSACTIONS
-                                                        : Load.PLAIN));
+                seed, faultyMs, planted, nodes, clients, without, load.atLeast(loadFor(planted)));
+    }
+
+    private static Load loadFor(PlantedBug bug) {
+        if (bug.needsKafka()) {
+            return Load.KAFKA;
+        }
+        if (bug.needsCompaction()) {
+            return Load.COMPACTION;
+        }
+        if (bug.needsPipelines()) {
+            return Load.PIPELINES;
+        }
+        return bug.needsOutTable()
+                ? Load.OUT_TABLE
+                : bug.needsTransactions() ? Load.TRANSACTIONS : Load.PLAIN;
     }
 
     public SimulationOptions withTransactions() {
@@ -80,7 +80,13 @@ public record SimulationOptions(
     }
 
     public SimulationOptions withCompaction() {
-        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.COMPACTION);
+        return new SimulationOptions(
+                seed, faultyMs, bug, nodes, clients, without, load.atLeast(Load.COMPACTION));
+    }
+
+    public SimulationOptions withKafka() {
+        return new SimulationOptions(
+                seed, faultyMs, bug, nodes, clients, without, load.atLeast(Load.KAFKA));
     }
 
     public boolean transactions() {
@@ -116,6 +122,8 @@ public record SimulationOptions(
                     case TRANSACTIONS -> " --transactions";
                     case OUT_TABLE -> " --outbox";
                     case COMPACTION -> " --compaction";
+                    case KAFKA -> " --kafka";
+                    case KAFKA_COMPACTION -> " --kafka --compaction";
                     case PIPELINES -> " --pipelines";
                 }
                 + (nodes == 0 ? "" : " --nodes " + nodes)

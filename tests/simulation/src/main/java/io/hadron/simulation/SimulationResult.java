@@ -22,7 +22,7 @@ public record SimulationResult(
         Set<CrashPoint> crashed,
         List<Observation> history) {
 
-    private static final Pattern PROMISE = Pattern.compile("[A-Z][0-9A-F][:_]");
+    private static final Pattern PROMISE = Pattern.compile("[A-Z][0-9A-G][:_]");
 
     /**
      * Statistics of the run.

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,19 @@ class SimulationTest {
         if (SEEDS >= 1_000) {
             assertThat(batch.crashed()).containsAll(CrashPoint.of(true));
         }
+    }
+
+    @Test
+    void everySeedWithKafkasTransactionsHoldsEveryPromise() {
+        int threads = Runtime.getRuntime().availableProcessors();
+        var kafka = SimulationOptions.seed(FROM).withKafka();
+        var plain = SeedBatch.run(kafka, Math.max(1, SEEDS / 15), threads);
+        var compacted = SeedBatch.run(kafka.withCompaction(), Math.max(1, SEEDS / 60), threads);
+        assertThat(List.of(plain, compacted))
+                .flatMap(SeedBatch::allBad)
+                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
+                .isEmpty();
+        assertThat(Simulation.run(kafka).figures()).isEqualTo(Simulation.run(kafka).figures());
     }
 
     @Test

@@ -1,9 +1,12 @@
 package io.hadron.simulation.broker;
 
+import io.hadron.core.model.KafkaMarker;
 import io.hadron.core.partition.Marker;
+import io.hadron.proto.TransactionIds;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.ControlBatch;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.TreeMap;
 public final class PublishedLog {
     private final SimRecords records = new SimRecords();
     private final Map<Long, List<SimRecords.Fetched>> intents = new HashMap<>();
+    private final Map<Long, List<Long>> kafkaIntents = new HashMap<>();
     private final NavigableMap<Long, SimRecords.Fetched> visible = new TreeMap<>();
     private final SortedMap<String, Long> newest = new TreeMap<>();
 
@@ -28,11 +32,28 @@ public final class PublishedLog {
                     .forEach(base ->
                             show(Objects.requireNonNullElse(intents.remove(base), List.of())));
             marker.dropped().forEach(intents::remove);
+        } else if ((value = ControlBatch.valueOf(view, ControlBatch.KAFKA_MARKER)) != null) {
+            end(KafkaMarker.decode(value));
         } else if (view.isTransactional()) {
+            if (TransactionIds.isKafka(view.producerId())) {
+                kafkaIntents
+                        .computeIfAbsent(view.producerId(), _ -> new ArrayList<>())
+                        .add(view.baseOffset());
+            }
             intents.put(view.baseOffset(), records.decode(batch));
         } else {
             show(records.decode(batch));
         }
+    }
+
+    private void end(KafkaMarker marker) {
+        for (long base : kafkaIntents.getOrDefault(marker.producer().id(), List.of())) {
+            List<SimRecords.Fetched> ended = Objects.requireNonNull(intents.remove(base));
+            if (marker.commit()) {
+                show(ended);
+            }
+        }
+        kafkaIntents.remove(marker.producer().id());
     }
 
     private void show(List<SimRecords.Fetched> decided) {

@@ -81,10 +81,14 @@ public final class SimKeyWriter {
     private List<SimUpdate> draw() {
         List<SimUpdate> updates = new ArrayList<>();
         for (int i = dice.between(1, 5); i > 0; i--) {
-            long key = around.now() / MS_PER_KEY + dice.between(0, 7);
-            updates.add(new SimUpdate(checker.nextId(), "k" + key, dice.chance(0.3)));
+
+            updates.add(new SimUpdate(checker.nextId(), drawKey(around), dice.chance(0.3)));
         }
         return updates;
+    }
+
+    static String drawKey(Surroundings around) {
+        return "k" + (around.now() / MS_PER_KEY + around.dice().between(0, 7));
     }
 
     private void publish(Sent batch) {

@@ -58,6 +58,16 @@ public final class Surroundings {
         network.send(() -> at(to, arrival));
     }
 
+    /**
+     * Sends a message to the process that a random node takes for the leader of a control group.
+     */
+    void callLeader(long group, Consumer<Broker> arrival) {
+        Broker process = presumedLeader(group);
+        if (process != null) {
+            network.send(() -> at(process.node(), arrival));
+        }
+    }
+
     private void at(NodeId node, Consumer<Broker> arrival) {
         Broker process = directory.process(node);
         if (process != null) {

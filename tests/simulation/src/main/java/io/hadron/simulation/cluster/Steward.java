@@ -13,6 +13,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.simulation.controller.CompactedSetup;
 import io.hadron.simulation.controller.GroupView;
+import io.hadron.simulation.controller.KafkaSetup;
 import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.controller.TableSetup;
@@ -273,6 +274,11 @@ public final class Steward {
         if (compacted != null) {
             all.add(List.of(compacted.partition(), compacted.consumers()));
             all.add(List.of(compacted.controller()));
+        }
+        KafkaSetup kafka = controller().kafka();
+        if (kafka != null) {
+            (compacted == null ? kafka.groups() : kafka.partitions())
+                    .forEach(group -> all.add(List.of(group)));
         }
         TableSetup table = controller().table();
         if (table != null) {

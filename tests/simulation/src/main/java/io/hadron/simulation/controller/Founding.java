@@ -197,8 +197,24 @@ final class Founding {
                 new TreeMap<>(Map.of(id("pool"), false, id("single"), true, id("lanes"), true)));
     }
 
+    /** Adds the streams of Kafka's transactional producers, and their controller. */
+    KafkaSetup addKafka(int replicas) {
+        List<DesiredObject> wishes =
+                List.of(stream(name("debits"), replicas), stream(name("credits"), replicas));
+        apply(
+                MetadataCommand.ApplyChangeSet.of(
+                        ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
+        return new KafkaSetup(
+                addController(replicas),
+                List.of(
+                        only(ControlGroupKind.SPC, "debits"),
+                        only(ControlGroupKind.SPC, "credits")));
+    }
+
     private long addController(int replicas) {
-        apply(MetadataCommand.ApplyChangeSet.of(TransactionStream.changes(1, replicas, 0), 0));
+        if (state.stream(TransactionStream.NAME) == null) {
+            apply(MetadataCommand.ApplyChangeSet.of(TransactionStream.changes(1, replicas, 0), 0));
+        }
         ObjectId system = Objects.requireNonNull(state.stream(TransactionStream.NAME)).id();
         return state.controlGroupsOf(ControlGroupKind.SPC, system).getFirst().id().value();
     }

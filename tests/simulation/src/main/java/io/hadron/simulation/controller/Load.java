@@ -13,7 +13,19 @@ public enum Load {
     /** Workers run the stages of a pipeline, and an operator interferes. */
     PIPELINES,
     /** Writers set and delete the keys of a compacted stream. */
-    COMPACTION;
+    COMPACTION,
+    /** Producers of Kafka's protocol write to two streams in transactions. */
+    KAFKA,
+    /** Both: these producers write to the compacted stream too. */
+    KAFKA_COMPACTION;
+
+    public boolean hasKafka() {
+        return this == KAFKA || this == KAFKA_COMPACTION;
+    }
+
+    public boolean hasCompaction() {
+        return this == COMPACTION || this == KAFKA_COMPACTION;
+    }
 
     /** Whether clients move messages in transactions. */
     public boolean hasMovers() {
@@ -21,6 +33,9 @@ public enum Load {
     }
 
     public Load atLeast(Load other) {
+        if ((hasKafka() || other.hasKafka()) && (hasCompaction() || other.hasCompaction())) {
+            return KAFKA_COMPACTION;
+        }
         return compareTo(other) >= 0 ? this : other;
     }
 }

@@ -51,6 +51,7 @@ public final class SimController {
     private final @Nullable TableSetup table;
     private final @Nullable PipelineSetup pipeline;
     private final @Nullable CompactedSetup compacted;
+    private final @Nullable KafkaSetup kafka;
     private final List<SimGroup> consumerGroups;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
@@ -65,7 +66,8 @@ public final class SimController {
         this.transactions = load.hasMovers() ? founding.addTransactions(replicas) : null;
         this.table = load == Load.OUT_TABLE ? founding.addTable(replicas, idKind) : null;
         this.pipeline = load == Load.PIPELINES ? founding.addPipelineInput(replicas) : null;
-        this.compacted = load == Load.COMPACTION ? founding.addCompacted(replicas) : null;
+        this.compacted = load.hasCompaction() ? founding.addCompacted(replicas) : null;
+        this.kafka = load.hasKafka() ? founding.addKafka(replicas) : null;
         this.state = founding.state();
         this.ids = founding.ids();
         this.consumerGroups = founding.consumerGroups();
@@ -172,6 +174,9 @@ public final class SimController {
             all.addAll(
                     List.of(compacted.partition(), compacted.consumers(), compacted.controller()));
         }
+        if (kafka != null) {
+            all.addAll(compacted == null ? kafka.groups() : kafka.partitions());
+        }
         if (table != null) {
             all.addAll(List.of(table.partition(), table.consumers()));
         }
@@ -194,6 +199,11 @@ public final class SimController {
     /** The compacted stream, or null if the run has none. */
     public @Nullable CompactedSetup compacted() {
         return compacted;
+    }
+
+    /** Null in a run without Kafka's transactions. */
+    public @Nullable KafkaSetup kafka() {
+        return kafka;
     }
 
     /** Null in a run without transactions. */

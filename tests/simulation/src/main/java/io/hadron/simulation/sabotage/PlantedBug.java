@@ -144,7 +144,21 @@ public enum PlantedBug {
     /** Tombstones go as soon as all replicas have applied them. */
     TOMBSTONE_TIME_IGNORED("L3"),
     /** A group takes a thinned batch for a gap. */
-    THINNED_IS_GAP("L4");
+    THINNED_IS_GAP("L4"),
+    /**
+     * A partition admits the batch of one of Kafka's transactions without its controller's answer.
+     */
+    KAFKA_JOIN_NOT_AWAITED("TA TB TD"),
+    /** The controller's answer counts although the transaction's marker has overtaken it. */
+    KAFKA_LATE_JOIN_COUNTS("TA TB TD"),
+    /**
+     * A partition does not keep the last ended number, so a late marker ends the next transaction.
+     */
+    KAFKA_LAST_MARKER_FORGOTTEN("TA TB"),
+    /** Partitions do not report open batches, so a transaction without a row never times out. */
+    KAFKA_NOBODY_REPORTS("TD"),
+    /** EndTxn is taken from any epoch. */
+    KAFKA_EPOCH_NOT_CHECKED("TG");
 
     private final String promises;
 
@@ -168,7 +182,11 @@ public enum PlantedBug {
     }
 
     public boolean needsPipelines() {
-        return compareTo(HEAD_APART_FROM_STARTS) >= 0 && !needsCompaction();
+        return compareTo(HEAD_APART_FROM_STARTS) >= 0 && !needsCompaction() && !needsKafka();
+    }
+
+    public boolean needsKafka() {
+        return name().startsWith("KAFKA_");
     }
 
     public boolean needsCompaction() {

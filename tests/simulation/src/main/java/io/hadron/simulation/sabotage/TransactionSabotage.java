@@ -37,12 +37,14 @@ public final class TransactionSabotage implements TransactionPost {
     private final TransactionRoutes routes;
     private final PlantedBug bug;
     private final Life life;
+    private final KafkaSabotage kafka;
     private final Map<Long, Long> ledTerms = new HashMap<>();
 
     public TransactionSabotage(TransactionRoutes routes, PlantedBug bug, Life life) {
         this.routes = routes;
         this.bug = bug;
         this.life = life;
+        this.kafka = new KafkaSabotage(routes, bug, life);
         if (bug.needsTransactions()) {
             life.after(TICK_MS, this::tick);
         }
@@ -104,6 +106,10 @@ public final class TransactionSabotage implements TransactionPost {
 
     @Override
     public void send(TransactionMessage message) {
+        if (message.hasKafka()) {
+            kafka.send(message);
+            return;
+        }
         pass(message.getLocksCount(), CrashPoint.BEFORE_STATEMENT);
         pass(message.getLockAnswersCount(), CrashPoint.STATEMENT_HELD);
         pass(message.getDecisionsCount(), CrashPoint.BEFORE_DECISION);
