@@ -19,7 +19,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 final class Batches {
     private Batches() {}
 
-    static MemoryRecords values(String... values) {
+    static MemoryRecords batchOf(String... values) {
         return MemoryRecords.withRecords(
                 Compression.NONE,
                 Stream.of(values).map(Batches::record).toArray(SimpleRecord[]::new));

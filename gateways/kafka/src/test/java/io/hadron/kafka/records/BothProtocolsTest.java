@@ -71,7 +71,7 @@ class BothProtocolsTest {
     private void writeAsKafka(String codec, List<Seen> written) throws Exception {
         try (var producer = producer(codec)) {
             for (int i = 0; i < KEYS; i++) {
-                long time = System.currentTimeMillis() - 1_000 * i;
+                long time = System.currentTimeMillis() - 1_000L * i;
                 var record =
                         new ProducerRecord<>(topic, null, time, "clé-" + i, i == 0 ? null : VALUE);
                 record.headers().add("codec", codec.getBytes(UTF_8));
@@ -93,7 +93,7 @@ class BothProtocolsTest {
                 cluster.hadron()
                         .publisher(topic, PublisherOptions.defaults().withCompression(codec))) {
             for (int i = 0; i < KEYS; i++) {
-                long time = System.currentTimeMillis() - 1_000 * i;
+                long time = System.currentTimeMillis() - 1_000L * i;
                 String key = "clé-" + i;
                 Event event = i == 0 ? Event.tombstone(key) : Event.record(key, VALUE);
                 var at = publisher.publish(event.timestamp(time).header("codec", codec.name()));

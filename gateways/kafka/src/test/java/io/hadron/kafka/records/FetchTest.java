@@ -1,14 +1,14 @@
 package io.hadron.kafka.records;
 
 import static io.hadron.kafka.fixture.TestCluster.until;
+import static io.hadron.kafka.records.Batches.batchOf;
 import static io.hadron.kafka.records.Batches.batches;
 import static io.hadron.kafka.records.Batches.next;
 import static io.hadron.kafka.records.Batches.offsets;
-import static io.hadron.kafka.records.Batches.values;
 import static io.hadron.kafka.records.RawTopic.FETCH;
 import static io.hadron.kafka.records.RawTopic.LATEST;
 import static io.hadron.kafka.records.RawTopic.assertError;
-import static io.hadron.kafka.records.RawTopic.from;
+import static io.hadron.kafka.records.RawTopic.readFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
@@ -42,7 +42,9 @@ class FetchTest {
     void anEmptyTopicStaysEmpty() {
         for (long offset : List.of(0L, 1L)) {
             PartitionData answer =
-                    topic.fetch(topic.fetching(from(0, offset), from(1, 0)).setMaxWaitMs(20))
+                    topic.fetch(
+                                    topic.fetching(readFrom(0, offset), readFrom(1, 0))
+                                            .setMaxWaitMs(20))
                             .getFirst();
             assertThat(batches(answer)).isEmpty();
             assertThat(
@@ -58,9 +60,14 @@ class FetchTest {
 
     @Test
     void everyVersionCarriesRecordsAndNeverNull() {
-        topic.append(0, values("a", "b".repeat(5_000)));
+        topic.append(0, batchOf("a", "b".repeat(5_000)));
         FetchRequestData request =
-                topic.fetching(from(0, 0), from(1, 0), from(2, 99), from(9, 0), from(0, 0));
+                topic.fetching(
+                        readFrom(0, 0),
+                        readFrom(1, 0),
+                        readFrom(2, 99),
+                        readFrom(9, 0),
+                        readFrom(0, 0));
         request.topics().getFirst().setTopicId(topic.id());
         for (int version = 4; version <= 16; version++) {
             topic.client().send(request, version);
@@ -85,12 +92,16 @@ class FetchTest {
         try (RawTopic reader = new RawTopic(cluster.raw(1), topic.name())) {
             reader.client()
                     .send(
-                            topic.fetching(from(0, 0), from(1, 0), from(2, 0), from(3, 0))
+                            topic.fetching(
+                                            readFrom(0, 0),
+                                            readFrom(1, 0),
+                                            readFrom(2, 0),
+                                            readFrom(3, 0))
                                     .setMinBytes(5_000)
                                     .setMaxWaitMs(60_000),
                             FETCH);
             for (int partition : List.of(3, 2, 3, 1, 0)) {
-                topic.append(partition, values("a".repeat(1_000)));
+                topic.append(partition, batchOf("a".repeat(1_000)));
             }
             assertThat(reader.fetched())
                     .extracting(it -> offsets(it).size())
@@ -102,22 +113,22 @@ class FetchTest {
     void anErrorEndsTheWait() throws IOException {
         topic.client().socket().setSoTimeout(55_000);
         List<PartitionData> answers =
-                topic.fetch(topic.fetching(from(0, 0), from(1, 99)).setMaxWaitMs(60_000));
+                topic.fetch(topic.fetching(readFrom(0, 0), readFrom(1, 99)).setMaxWaitMs(60_000));
         assertError(answers.getLast().errorCode(), Errors.OFFSET_OUT_OF_RANGE);
     }
 
     @Test
     void onlyTheFirstBatchInTheOrderOfTheRequestExceedsTheLimit() {
         for (int i = 0; i < 6; i++) {
-            topic.append(i % 3, values("a".repeat(1_000)));
+            topic.append(i % 3, batchOf("a".repeat(1_000)));
         }
         for (int first = 0; first < 3; first++) {
             FetchRequestData request =
                     topic.fetching(
-                            from(3, 0),
-                            from(first, 0),
-                            from((first + 1) % 3, 0),
-                            from((first + 2) % 3, 0));
+                            readFrom(3, 0),
+                            readFrom(first, 0),
+                            readFrom((first + 1) % 3, 0),
+                            readFrom((first + 2) % 3, 0));
             assertThat(topic.fetch(request.setMaxBytes(0)))
                     .extracting(it -> batches(it).size())
                     .containsExactly(0, 1, 0, 0);
@@ -132,7 +143,8 @@ class FetchTest {
                         Errors.forCode(
                                 topic.fetch(
                                                 topic.fetching(
-                                                        from(0, 99).setCurrentLeaderEpoch(asked)))
+                                                        readFrom(0, 99)
+                                                                .setCurrentLeaderEpoch(asked)))
                                         .getFirst()
                                         .errorCode()))
                 .containsExactly(
@@ -143,18 +155,18 @@ class FetchTest {
 
     @Test
     void anOpenNativeTransactionStopsBothIsolationLevels() {
-        topic.append(0, values("before"));
+        topic.append(0, batchOf("before"));
         try (Transaction open = cluster.hadron().begin(Duration.ofMinutes(5))) {
             open.publish(topic.name(), Event.record("k", "inside").partition(0));
             until(() -> topic.list(LATEST).offset() == 3);
-            topic.append(0, values("behind"));
+            topic.append(0, batchOf("behind"));
 
             assertThat(offsets(topic.fetch(0))).containsExactly(1L);
             assertThat(batches(topic.fetch(2))).isEmpty();
             assertThat(offsets(topic.fetchCommitted(0))).containsExactly(1L);
             topic.client()
                     .send(
-                            topic.fetching(from(0, 2))
+                            topic.fetching(readFrom(0, 2))
                                     .setIsolationLevel((byte) 1)
                                     .setMaxWaitMs(60_000),
                             FETCH);
@@ -188,12 +200,12 @@ class FetchTest {
             producer.abortTransaction();
         }
         until(() -> topic.fetch(0).lastStableOffset() == 7);
-        FetchRequestData small = topic.fetching(from(0, 0)).setMaxBytes(100);
+        FetchRequestData small = topic.fetching(readFrom(0, 0)).setMaxBytes(100);
         assertThat(offsets(topic.fetch(small).getFirst())).isEmpty();
         assertThat(next(topic.fetch(small).getFirst())).isEqualTo(7);
         assertThat(topic.list(0).offset()).isEqualTo(-1);
 
-        topic.append(0, values("behind"));
+        topic.append(0, batchOf("behind"));
         assertThat(offsets(topic.fetch(small).getFirst())).containsExactly(7L);
         assertThat(topic.list(0).offset()).isEqualTo(7);
     }

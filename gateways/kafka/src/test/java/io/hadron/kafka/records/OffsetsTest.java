@@ -1,8 +1,8 @@
 package io.hadron.kafka.records;
 
+import static io.hadron.kafka.records.Batches.batchOf;
 import static io.hadron.kafka.records.Batches.batches;
 import static io.hadron.kafka.records.Batches.stamped;
-import static io.hadron.kafka.records.Batches.values;
 import static io.hadron.kafka.records.RawTopic.EARLIEST;
 import static io.hadron.kafka.records.RawTopic.LATEST;
 import static io.hadron.kafka.records.RawTopic.assertError;
@@ -56,8 +56,8 @@ class OffsetsTest {
 
     @Test
     void wholeBatchesAreDeleted() {
-        topic.append(0, values("a", "b"));
-        topic.append(0, values("c", "d"));
+        topic.append(0, batchOf("a", "b"));
+        topic.append(0, batchOf("c", "d"));
 
         assertError(topic.deleteBefore(6).errorCode(), Errors.OFFSET_OUT_OF_RANGE);
         assertError(topic.deleteBefore(-2).errorCode(), Errors.OFFSET_OUT_OF_RANGE);

@@ -1,11 +1,11 @@
 package io.hadron.kafka.records;
 
 import static io.hadron.kafka.fixture.TestCluster.PATIENCE;
+import static io.hadron.kafka.records.Batches.batchOf;
 import static io.hadron.kafka.records.Batches.batches;
 import static io.hadron.kafka.records.Batches.offsets;
 import static io.hadron.kafka.records.Batches.sequenced;
 import static io.hadron.kafka.records.Batches.stamped;
-import static io.hadron.kafka.records.Batches.values;
 import static io.hadron.kafka.records.RawTopic.LATEST;
 import static io.hadron.kafka.records.RawTopic.PRODUCE;
 import static io.hadron.kafka.records.RawTopic.assertError;
@@ -73,13 +73,13 @@ class ProduceTest {
     void everyVersionStoresAndRefuses() {
         Uuid id = topic.id();
         for (int version = 3; version <= 13; version++) {
-            ProduceRequestData request = topic.producing(0, values("a")).setAcks((short) 1);
+            ProduceRequestData request = topic.producing(0, batchOf("a")).setAcks((short) 1);
             TopicProduceData data = request.topicData().iterator().next().setTopicId(id);
             data.partitionData().add(new PartitionProduceData().setIndex(1));
             data.partitionData()
-                    .add(new PartitionProduceData().setIndex(3).setRecords(values("b")));
+                    .add(new PartitionProduceData().setIndex(3).setRecords(batchOf("b")));
             data.partitionData()
-                    .add(new PartitionProduceData().setIndex(2).setRecords(values("c", "d")));
+                    .add(new PartitionProduceData().setIndex(2).setRecords(batchOf("c", "d")));
             topic.client().send(request, version);
 
             List<PartitionProduceResponse> answers = topic.produced();
@@ -88,7 +88,7 @@ class ProduceTest {
             assertRefused(answers.get(2), Errors.UNKNOWN_TOPIC_OR_PARTITION);
             assertThat(answers.get(3).baseOffset()).isEqualTo(2 * version - 5);
         }
-        ProduceRequestData stranger = topic.producing(0, values("a"));
+        ProduceRequestData stranger = topic.producing(0, batchOf("a"));
         stranger.topicData().iterator().next().setTopicId(new Uuid(5, 5));
         assertRefused(topic.produce(stranger, 13), Errors.UNKNOWN_TOPIC_ID);
     }
@@ -96,9 +96,10 @@ class ProduceTest {
     @Test
     void aFastAnswerWaitsForTheSlowOnesBeforeIt() {
         for (int i = 0; i < 10; i++) {
-            topic.client().send(topic.producing(0, values("a".repeat(400_000))), PRODUCE);
-            topic.client().send(topic.producing(9, values("asks the cluster controller")), PRODUCE);
-            topic.client().send(topic.producing(1, values("b")), PRODUCE);
+            topic.client().send(topic.producing(0, batchOf("a".repeat(400_000))), PRODUCE);
+            topic.client()
+                    .send(topic.producing(9, batchOf("asks the cluster controller")), PRODUCE);
+            topic.client().send(topic.producing(1, batchOf("b")), PRODUCE);
             topic.client().send(topic.producing(2, null), PRODUCE);
         }
         for (int i = 1; i <= 10; i++) {
@@ -111,14 +112,17 @@ class ProduceTest {
 
     @Test
     void badBatchesAreRefusedAndStoreNothing() {
-        MemoryRecords damaged = values("abc");
+        MemoryRecords damaged = batchOf("abc");
         damaged.buffer().put(damaged.sizeInBytes() - 2, (byte) 0);
         ByteBuffer two =
-                ByteBuffer.allocate(200).put(values("a").buffer()).put(values("b").buffer()).flip();
+                ByteBuffer.allocate(200)
+                        .put(batchOf("a").buffer())
+                        .put(batchOf("b").buffer())
+                        .flip();
         SimpleRecord record = Batches.record("a".repeat(100));
 
         assertRefused(topic.produce(damaged), Errors.CORRUPT_MESSAGE);
-        assertRefused(topic.produce(values("a".repeat(600_000))), Errors.MESSAGE_TOO_LARGE);
+        assertRefused(topic.produce(batchOf("a".repeat(600_000))), Errors.MESSAGE_TOO_LARGE);
         for (MemoryRecords invalid :
                 List.of(
                         MemoryRecords.EMPTY,
@@ -158,7 +162,7 @@ class ProduceTest {
                         6),
                 Errors.UNSUPPORTED_COMPRESSION_TYPE);
         assertRefused(
-                topic.produce(topic.producing(0, values("a")).setAcks((short) 2), PRODUCE),
+                topic.produce(topic.producing(0, batchOf("a")).setAcks((short) 2), PRODUCE),
                 Errors.INVALID_REQUIRED_ACKS);
         assertThat(topic.list(LATEST).offset()).isZero();
     }
@@ -169,8 +173,8 @@ class ProduceTest {
                 RawTopic compacted = RawTopic.create(cluster, "retention: {compact: true}");
                 RawTopic brief = RawTopic.create(cluster, "retention: {time: 1h}")) {
             long now = System.currentTimeMillis();
-            assertRefused(table.produce(values("a")), Errors.INVALID_TOPIC_EXCEPTION);
-            assertRefused(compacted.produce(values("no key")), Errors.INVALID_RECORD);
+            assertRefused(table.produce(batchOf("a")), Errors.INVALID_TOPIC_EXCEPTION);
+            assertRefused(compacted.produce(batchOf("no key")), Errors.INVALID_RECORD);
             assertRefused(compacted.produce(delayed(Long.toString(now))), Errors.INVALID_RECORD);
             assertThat(brief.produce(stamped(now / 1_000)).errorMessage()).contains("in seconds");
             assertThat(brief.produce(delayed(Long.toString(now + 7_200_000))).errorMessage())
@@ -190,7 +194,7 @@ class ProduceTest {
     @Test
     void aDelayHoldsForGroupsButNotForFetches() {
         topic.append(0, delayed(Long.toString(System.currentTimeMillis() + 3_600_000)));
-        topic.append(0, values("at once"));
+        topic.append(0, batchOf("at once"));
 
         assertThat(offsets(topic.fetch(0))).containsExactly(1L, 2L);
         try (var group =
@@ -232,10 +236,10 @@ class ProduceTest {
 
     @Test
     void withoutAcksNothingIsAnsweredAndARefusalClosesTheConnection() {
-        topic.client().send(topic.producing(0, values("a")).setAcks((short) 0), PRODUCE);
-        assertThat(topic.append(0, values("b"))).isEqualTo(2);
+        topic.client().send(topic.producing(0, batchOf("a")).setAcks((short) 0), PRODUCE);
+        assertThat(topic.append(0, batchOf("b"))).isEqualTo(2);
 
-        topic.client().send(topic.producing(9, values("c")).setAcks((short) 0), PRODUCE);
+        topic.client().send(topic.producing(9, batchOf("c")).setAcks((short) 0), PRODUCE);
         assertThat(topic.client().isClosedByNode()).isTrue();
     }
 

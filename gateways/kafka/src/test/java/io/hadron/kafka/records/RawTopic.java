@@ -56,7 +56,7 @@ record RawTopic(RawClient client, String name) implements AutoCloseable {
         RawTopic topic = new RawTopic(cluster.raw(1), name);
         var all =
                 IntStream.range(0, topic.metadata().partitions().size())
-                        .mapToObj(i -> from(i, 0))
+                        .mapToObj(i -> readFrom(i, 0))
                         .toArray(FetchPartition[]::new);
         until(() -> topic.fetch(topic.fetching(all)).stream().allMatch(it -> it.errorCode() == 0));
         return topic;
@@ -95,7 +95,7 @@ record RawTopic(RawClient client, String name) implements AutoCloseable {
         return answer.baseOffset();
     }
 
-    static FetchPartition from(int partition, long offset) {
+    static FetchPartition readFrom(int partition, long offset) {
         return new FetchPartition()
                 .setPartition(partition)
                 .setFetchOffset(offset)
@@ -113,11 +113,11 @@ record RawTopic(RawClient client, String name) implements AutoCloseable {
     }
 
     PartitionData fetch(long offset) {
-        return fetch(fetching(from(0, offset))).getFirst();
+        return fetch(fetching(readFrom(0, offset))).getFirst();
     }
 
     PartitionData fetchCommitted(long offset) {
-        return fetch(fetching(from(0, offset)).setIsolationLevel((byte) 1)).getFirst();
+        return fetch(fetching(readFrom(0, offset)).setIsolationLevel((byte) 1)).getFirst();
     }
 
     List<PartitionData> fetch(FetchRequestData request) {

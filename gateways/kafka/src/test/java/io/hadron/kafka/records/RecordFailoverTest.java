@@ -2,13 +2,13 @@ package io.hadron.kafka.records;
 
 import static io.hadron.kafka.fixture.TestCluster.PATIENCE;
 import static io.hadron.kafka.fixture.TestCluster.until;
+import static io.hadron.kafka.records.Batches.batchOf;
 import static io.hadron.kafka.records.Batches.batches;
-import static io.hadron.kafka.records.Batches.values;
 import static io.hadron.kafka.records.RawTopic.EARLIEST;
 import static io.hadron.kafka.records.RawTopic.LATEST;
 import static io.hadron.kafka.records.RawTopic.PRODUCE;
 import static io.hadron.kafka.records.RawTopic.assertError;
-import static io.hadron.kafka.records.RawTopic.from;
+import static io.hadron.kafka.records.RawTopic.readFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.kafka.fixture.TestCluster;
@@ -95,7 +95,7 @@ class RecordFailoverTest {
             int leader = leader();
             try (RawTopic follower = at(leader % 3 + 1)) {
                 ProduceResponseData produced =
-                        follower.client().call(follower.producing(0, values("a")), PRODUCE);
+                        follower.client().call(follower.producing(0, batchOf("a")), PRODUCE);
                 var refusal =
                         produced.responses().iterator().next().partitionResponses().getFirst();
                 assertError(refusal.errorCode(), Errors.NOT_LEADER_OR_FOLLOWER);
@@ -103,7 +103,7 @@ class RecordFailoverTest {
                 assertThat(produced.nodeEndpoints().find(leader).port())
                         .isEqualTo(cluster.node(leader).kafkaPort());
 
-                FetchRequestData request = follower.fetching(from(0, 0));
+                FetchRequestData request = follower.fetching(readFrom(0, 0));
                 request.topics().getFirst().setTopicId(follower.id());
                 FetchResponseData fetched = follower.client().call(request, 16);
                 assertThat(

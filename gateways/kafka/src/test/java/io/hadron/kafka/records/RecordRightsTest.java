@@ -1,14 +1,14 @@
 package io.hadron.kafka.records;
 
 import static io.hadron.kafka.fixture.TestCluster.until;
+import static io.hadron.kafka.records.Batches.batchOf;
 import static io.hadron.kafka.records.Batches.batches;
 import static io.hadron.kafka.records.Batches.offsets;
-import static io.hadron.kafka.records.Batches.values;
 import static io.hadron.kafka.records.RawTopic.FETCH;
 import static io.hadron.kafka.records.RawTopic.LATEST;
 import static io.hadron.kafka.records.RawTopic.PRODUCE;
 import static io.hadron.kafka.records.RawTopic.assertError;
-import static io.hadron.kafka.records.RawTopic.from;
+import static io.hadron.kafka.records.RawTopic.readFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.kafka.fixture.TestCluster;
@@ -43,13 +43,13 @@ class RecordRightsTest {
     @Test
     void eachRequestNeedsItsRightAndARefusalHidesWhetherTheTopicExists() {
         try (RawTopic writer = as(role("publish", ""))) {
-            writer.append(0, values("a"));
+            writer.append(0, batchOf("a"));
             assertThat(writer.list(LATEST).offset()).isEqualTo(2);
             assertThat(List.of(writer.fetch(0).errorCode(), writer.deleteBefore(-1).errorCode()))
                     .containsOnly(FORBIDDEN);
             assertError(
                     writer.produce(
-                                    writer.producing(0, values("b")).setTransactionalId("other"),
+                                    writer.producing(0, batchOf("b")).setTransactionalId("other"),
                                     PRODUCE)
                             .errorCode(),
                     Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
@@ -57,7 +57,7 @@ class RecordRightsTest {
                 RawTopic other = new RawTopic(writer.client(), name);
                 assertThat(
                                 List.of(
-                                        other.produce(values("a")).errorCode(),
+                                        other.produce(batchOf("a")).errorCode(),
                                         other.fetch(0).errorCode(),
                                         other.list(LATEST).errorCode(),
                                         other.endOf(1).errorCode(),
@@ -73,10 +73,10 @@ class RecordRightsTest {
     void aWaitingFetchGetsNothingAfterItHasLostItsRight() {
         try (RawTopic reader = as(role("consume", ""))) {
             assertThat(batches(reader.fetch(0))).isEmpty();
-            assertThat(reader.produce(values("a")).errorCode()).isEqualTo(FORBIDDEN);
-            reader.client().send(reader.fetching(from(0, 0)).setMaxWaitMs(60_000), FETCH);
+            assertThat(reader.produce(batchOf("a")).errorCode()).isEqualTo(FORBIDDEN);
+            reader.client().send(reader.fetching(readFrom(0, 0)).setMaxWaitMs(60_000), FETCH);
             role("view", "");
-            topic.append(0, values("secret"));
+            topic.append(0, batchOf("secret"));
 
             PartitionData answer = reader.fetched().getFirst();
             assertThat(answer.errorCode()).isEqualTo(FORBIDDEN);
@@ -88,10 +88,10 @@ class RecordRightsTest {
     void aQuotaDelaysAProduceAndShortensAFetch() {
         try (RawTopic limited = as(role("publish", ", quota: {publish: 100KB}"))) {
             List<String> before = delays();
-            limited.append(0, values("a".repeat(120_000)));
+            limited.append(0, batchOf("a".repeat(120_000)));
             until(() -> !delays().equals(before));
 
-            topic.append(0, values("b"));
+            topic.append(0, batchOf("b"));
             role("consume", ", quota: {consume: 100KB}");
             until(() -> offsets(limited.fetch(0)).equals(List.of(1L)));
         }

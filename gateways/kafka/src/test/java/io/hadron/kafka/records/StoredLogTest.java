@@ -1,11 +1,11 @@
 package io.hadron.kafka.records;
 
 import static io.hadron.kafka.fixture.TestCluster.until;
+import static io.hadron.kafka.records.Batches.batchOf;
 import static io.hadron.kafka.records.Batches.batches;
 import static io.hadron.kafka.records.Batches.next;
 import static io.hadron.kafka.records.Batches.offsets;
-import static io.hadron.kafka.records.Batches.values;
-import static io.hadron.kafka.records.RawTopic.from;
+import static io.hadron.kafka.records.RawTopic.readFrom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,7 +71,7 @@ class StoredLogTest {
             int partition = random.nextInt(PARTITIONS);
             String value = "a".repeat(random.nextInt(1 << random.nextInt(16)));
             if (random.nextInt(6) > 0) {
-                visible.get(partition).add(topic.append(partition, values(value)));
+                visible.get(partition).add(topic.append(partition, batchOf(value)));
                 continue;
             }
             try (Transaction dropped = NODE.hadron().begin(Duration.ofMinutes(5))) {
@@ -85,7 +85,7 @@ class StoredLogTest {
 
     private static boolean isOpen(RawTopic topic, int partition) {
         PartitionData ends =
-                topic.fetch(topic.fetching(from(partition, 0)).setMaxBytes(1)).getFirst();
+                topic.fetch(topic.fetching(readFrom(partition, 0)).setMaxBytes(1)).getFirst();
         return ends.lastStableOffset() < ends.highWatermark();
     }
 
@@ -94,7 +94,7 @@ class StoredLogTest {
                 Stream.<List<Long>>generate(ArrayList::new).limit(PARTITIONS).toList();
         FetchPartition[] asked =
                 IntStream.range(0, PARTITIONS)
-                        .mapToObj(i -> from(i, 0))
+                        .mapToObj(i -> readFrom(i, 0))
                         .toArray(FetchPartition[]::new);
         boolean lags = true;
         while (lags) {
@@ -168,7 +168,9 @@ class StoredLogTest {
                 assertThat(next(topic.fetch(offset))).isEqualTo(9);
                 assertThat(
                                 next(
-                                        topic.fetch(topic.fetching(from(0, offset)).setMaxBytes(1))
+                                        topic.fetch(
+                                                        topic.fetching(readFrom(0, offset))
+                                                                .setMaxBytes(1))
                                                 .getFirst()))
                         .isGreaterThan(offset);
             }
