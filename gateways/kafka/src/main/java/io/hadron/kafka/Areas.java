@@ -1,9 +1,10 @@
 package io.hadron.kafka;
 
 import io.hadron.kafka.api.Area;
-import io.hadron.kafka.records.RecordsArea;
-import io.hadron.kafka.topic.TopicArea;
 import io.hadron.kafka.group.GroupArea;
+import io.hadron.kafka.records.RecordsArea;
+import io.hadron.kafka.share.ShareArea;
+import io.hadron.kafka.topic.TopicArea;
 import io.hadron.kafka.transaction.TransactionArea;
 import io.hadron.server.gateway.KafkaHost;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class Areas {
         areas.add(new TransactionArea(host));
         areas.add(new RecordsArea());
         areas.add(new GroupArea(host));
+        areas.add(new ShareArea());
         return areas;
     }
 }

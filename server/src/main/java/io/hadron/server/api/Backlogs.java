@@ -1,6 +1,7 @@
 package io.hadron.server.api;
 
 import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.node.Partitions;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.Backlog;
@@ -14,6 +15,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.ObjectBacklog;
 import io.hadron.server.cluster.ClusterSight;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +59,27 @@ record Backlogs(
         }
         BacklogResponse.Builder response = BacklogResponse.newBuilder();
         ShardCalls.await(questions).forEach(response::addAllObjects);
-        return response.build();
+        SchemaObject.GroupInfo asked =
+                request.getGroup() < 1
+                        ? null
+                        : metadata.get().group(new ObjectId(request.getGroup()));
+        return response.addAllPartitions(asked == null ? List.of() : figures(asked, -1)).build();
+    }
+
+    /** Returns a group's figures on one partition, or with -1 on all that this node leads. */
+    List<GroupPartition> figures(SchemaObject.GroupInfo group, int index)
+            throws RequestFailure, InterruptedException {
+        GroupRound<GroupPartition> round =
+                new GroupRound.Rounds(self, metadata, partitions)
+                        .onEach(
+                                group,
+                                index,
+                                (consumers, reply) ->
+                                        GroupOperations.figures(consumers, group, reply));
+        // Keys are contents of records, which need another right.
+        return round.answers().values().stream()
+                .map(it -> it.toBuilder().clearBlockedKeys().clearDeadLetterProblem().build())
+                .toList();
     }
 
     Consequences consequences(MetadataView view, Plan plan) throws InterruptedException {
@@ -103,6 +126,14 @@ record Backlogs(
                 BacklogRequest.newBuilder()
                         .addAllStreams(streams.stream().map(ObjectId::value).toList())
                         .build();
+        return askAll(view, request).stream()
+                .flatMap(answer -> answer.getObjectsList().stream())
+                .collect(Collectors.groupingBy(ObjectBacklog::getObject));
+    }
+
+    /** Returns the answers of the nodes that answer in time. */
+    List<BacklogResponse> askAll(MetadataView view, BacklogRequest request)
+            throws InterruptedException {
         List<FutureTask<BacklogResponse>> calls = new ArrayList<>();
         for (NodeInfo node : view.nodes()) {
             if (node.id().equals(self)) {
@@ -112,20 +143,16 @@ record Backlogs(
             }
         }
         long deadline = System.nanoTime() + PATIENCE_NANOS;
-        Map<Long, List<ObjectBacklog>> parts = new TreeMap<>();
+        List<BacklogResponse> answers = new ArrayList<>();
         for (FutureTask<BacklogResponse> call : calls) {
             try {
-                call.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-                        .getObjectsList()
-                        .forEach(part ->
-                                parts.computeIfAbsent(part.getObject(), _ -> new ArrayList<>())
-                                        .add(part));
+                answers.add(call.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
             } catch (ExecutionException | TimeoutException e) {
                 call.cancel(true);
-                LOG.debug("a node has not told its backlog; the plan warns of that", e);
+                LOG.debug("a node has not told its backlog", e);
             }
         }
-        return parts;
+        return answers;
     }
 
     private static FutureTask<BacklogResponse> start(Callable<BacklogResponse> call) {

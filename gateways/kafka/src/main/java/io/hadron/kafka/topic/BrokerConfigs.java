@@ -4,7 +4,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Labels;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.server.config.KafkaConfig;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.Node;

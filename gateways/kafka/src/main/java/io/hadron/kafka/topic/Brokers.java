@@ -5,7 +5,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.server.config.HostPort;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;

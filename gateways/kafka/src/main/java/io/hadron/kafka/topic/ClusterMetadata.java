@@ -3,7 +3,7 @@ package io.hadron.kafka.topic;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.server.api.Catalog;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

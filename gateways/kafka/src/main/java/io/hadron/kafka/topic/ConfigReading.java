@@ -6,7 +6,7 @@ import io.hadron.core.model.Names;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.server.api.Catalog;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

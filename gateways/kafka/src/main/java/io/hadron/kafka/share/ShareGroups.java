@@ -1,0 +1,97 @@
+package io.hadron.kafka.share;
+
+import io.hadron.core.model.KafkaNames;
+import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.kafka.topic.ObjectEdit;
+import io.hadron.proto.wire.GroupPartition;
+import io.hadron.server.api.ApiConnection;
+import io.hadron.server.api.Catalog;
+import io.hadron.server.api.GroupFigures;
+import io.hadron.server.api.access.Needs;
+import io.hadron.server.api.access.Right;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * The share groups in ListGroups and DeleteGroups. Tools for consumer groups send the same
+ * requests, so they see and delete only the groups that Kafka's members have created. Blocks.
+ */
+public final class ShareGroups {
+    private static final String TYPE = "share";
+
+    private ShareGroups() {}
+
+    /**
+     * Returns the groups whose first partition this node leads; clients ask every node. A request
+     * for the type share gets all native groups.
+     */
+    public static List<ListedGroup> list(ApiConnection door, ListGroupsRequestData request)
+            throws InterruptedException {
+        List<ListedGroup> listed = new ArrayList<>();
+        Catalog catalog = new Catalog(door);
+        if (!passes(request.typesFilter(), TYPE)) {
+            return listed;
+        }
+        for (GroupInfo group : catalog.view().groups()) {
+            if (KafkaNames.isTopic(group.name())
+                    && (isKafkas(group) || !request.typesFilter().isEmpty())
+                    && catalog.allows(Needs.object(Right.VIEW, group.ref()))) {
+                GroupPartition first = new GroupFigures(door).ofLedPartition(group, 0);
+                if (first != null && passes(request.statesFilter(), state(List.of(first)))) {
+                    listed.add(
+                            new ListedGroup()
+                                    .setGroupId(KafkaNames.topic(group.name()))
+                                    .setGroupType(TYPE)
+                                    .setProtocolType(TYPE)
+                                    .setGroupState(state(List.of(first))));
+                }
+            }
+        }
+        return listed;
+    }
+
+    /** Deletes an empty share group. The caller has found no consumer group with this id. */
+    public static Errors delete(ApiConnection door, String id) throws InterruptedException {
+        try {
+            ShareDescriptions.Found found =
+                    ShareDescriptions.find(door, new Catalog(door), id, Right.MANAGE);
+            GroupInfo group = found.group();
+            if (!isKafkas(group)) {
+                return Errors.POLICY_VIOLATION;
+            }
+            if (hasMembers(found.all())) {
+                return Errors.NON_EMPTY_GROUP;
+            }
+            ObjectEdit edit =
+                    ObjectEdit.ofGroup(view ->
+                            view.group(group.id()) == null ? null : ObjectEdit.delete(group.ref()));
+            ObjectEdit.run(door, List.of(edit), false);
+            return edit.error().error();
+        } catch (ApiException e) {
+            return Errors.forException(e);
+        }
+    }
+
+    static String state(Collection<GroupPartition> partitions) {
+        return (hasMembers(partitions) ? GroupState.STABLE : GroupState.EMPTY).toString();
+    }
+
+    private static boolean hasMembers(Collection<GroupPartition> partitions) {
+        return partitions.stream().anyMatch(partition -> partition.getMembers() > 0);
+    }
+
+    private static boolean isKafkas(GroupInfo group) {
+        return group.meta().labels().values().containsKey(Heartbeat.LABEL);
+    }
+
+    private static boolean passes(List<String> filter, String value) {
+        return filter.isEmpty()
+                || filter.stream().map(String::strip).anyMatch(value::equalsIgnoreCase);
+    }
+}

@@ -1,0 +1,50 @@
+package io.hadron.server.api;
+
+import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.proto.wire.BacklogRequest;
+import io.hadron.proto.wire.BacklogResponse;
+import io.hadron.proto.wire.GroupPartition;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The positions and members of a consumer group, for a protocol whose clients do not ask each
+ * leader. A group that the caller may not view has no figures. Blocks.
+ */
+public record GroupFigures(ApiConnection connection) {
+    /** Returns the figures by partition. Partitions whose leader does not answer are missing. */
+    public SortedMap<Integer, GroupPartition> ofAllPartitions(GroupInfo group)
+            throws InterruptedException {
+        SortedMap<Integer, GroupPartition> figures = new TreeMap<>();
+        Handlers node = connection.api.handlers;
+        if (connection.checkpoint.guard().shows(group)) {
+            BacklogRequest request =
+                    BacklogRequest.newBuilder().setGroup(group.id().value()).build();
+            for (BacklogResponse answer :
+                    node.groups.backlogs().askAll(node.metadata.get(), request)) {
+                for (GroupPartition partition : answer.getPartitionsList()) {
+                    figures.merge(
+                            partition.getIndex(),
+                            partition,
+                            (one, other) -> one.getTerm() > other.getTerm() ? one : other);
+                }
+            }
+        }
+        return figures;
+    }
+
+    /** Returns null unless this node serves the group on the partition. */
+    public @Nullable GroupPartition ofLedPartition(GroupInfo group, int index)
+            throws InterruptedException {
+        try {
+            return connection.checkpoint.guard().shows(group)
+                    ? connection.api.handlers.groups.backlogs().figures(group, index).stream()
+                            .findFirst()
+                            .orElse(null)
+                    : null;
+        } catch (RequestFailure _) {
+            return null;
+        }
+    }
+}
