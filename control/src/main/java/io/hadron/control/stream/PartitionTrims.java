@@ -3,6 +3,7 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.cluster.planner.SystemStreams;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.partition.Intent;
 import io.hadron.storage.RetentionPolicy;
@@ -101,9 +102,10 @@ final class PartitionTrims {
         if (partition.isServing()) {
             SortedMap<Long, Intent> open = partition.intents().open();
             long mark = open.isEmpty() ? newLowMark : Math.min(newLowMark, open.firstKey());
-            // A reader that has all records stands before these term starts, and must stay in
+            // A Kafka consumer with all records stands before these term starts, and must stay in
             // range.
-            trimTo(partition.log().terms().beforeStarts(mark));
+            boolean topic = !partition.place().name().namespace().equals(NamespaceName.SYSTEM);
+            trimTo(topic ? partition.log().terms().beforeStarts(mark) : mark);
             partition.watchers().wake();
         }
     }
