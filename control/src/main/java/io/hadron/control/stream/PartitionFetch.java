@@ -33,8 +33,11 @@ final class PartitionFetch implements PartitionReader {
     private final KafkaOffsets offsets;
     private final SharedFetch.Wanted wanted;
     private final boolean committedOnly;
+    private final int mostBytes;
     private final Reply<Fetched> reply;
     private final List<StoredBatch> batches = new ArrayList<>();
+    private final FetchAhead ahead;
+    private FetchAhead.Source source = FetchAhead.Source.MEMORY;
     private long term;
     private long position;
     private int bytes;
@@ -46,14 +49,16 @@ final class PartitionFetch implements PartitionReader {
             ShardFetch task,
             StreamController partition,
             SharedFetch.Wanted wanted,
-            boolean committedOnly,
+            SharedFetch fetch,
             Reply<Fetched> reply) {
         this.task = task;
         this.partition = partition;
         this.offsets = new KafkaOffsets(partition);
         this.wanted = wanted;
-        this.committedOnly = committedOnly;
+        this.committedOnly = fetch.limits.committedOnly();
+        this.ahead = fetch.ahead;
         this.reply = reply;
+        this.mostBytes = Math.max(LEAST_READ, fetch.limits.maxBytes());
         this.position = wanted.offset();
     }
 
@@ -133,8 +138,9 @@ final class PartitionFetch implements PartitionReader {
      */
     void read(int maxBytes, boolean whole, ReadEnd then) {
         long end = offsets.end(committedOnly);
-        boolean _ =
-                partition.read(
+        source =
+                ahead.read(
+                        partition,
                         position,
                         end,
                         Math.max(maxBytes, LEAST_READ),
@@ -197,7 +203,17 @@ final class PartitionFetch implements PartitionReader {
             partition.watchers().stopWaiting(this);
         }
         if (isInTerm()) {
-            boolean passes = position > shownEnd() && isAtEnd(offsets.end(committedOnly));
+            long end = offsets.end(committedOnly);
+            boolean atEnd = isAtEnd(end);
+            if (!atEnd) {
+                ahead.expect(
+                        partition,
+                        position,
+                        end,
+                        Math.clamp(wanted.maxBytes(), LEAST_READ, mostBytes),
+                        source);
+            }
+            boolean passes = atEnd && position > shownEnd();
             long passed = passes ? position - 1 : Fetched.NONE;
             fetched =
                     new Fetched(

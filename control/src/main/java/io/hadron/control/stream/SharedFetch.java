@@ -38,6 +38,7 @@ public final class SharedFetch {
     public record Wanted(long group, long term, long offset, int maxBytes) {}
 
     final Limits limits;
+    final FetchAhead ahead;
     private final List<PartitionFetch> parts = new ArrayList<>();
     private final Map<Shard, ShardFetch> shards = new LinkedHashMap<>();
     private final AtomicLong budget;
@@ -49,7 +50,8 @@ public final class SharedFetch {
     /**
      * @param done runs once, after every partition has had its answer
      */
-    public SharedFetch(Limits limits, Runnable done) {
+    public SharedFetch(Limits limits, FetchAhead ahead, Runnable done) {
+        this.ahead = ahead;
         this.limits = limits;
         this.done = done;
         this.budget = new AtomicLong(limits.maxBytes());
@@ -63,8 +65,7 @@ public final class SharedFetch {
         ShardFetch shard =
                 shards.computeIfAbsent(
                         partition.shard(), it -> new ShardFetch(this, it, parts.isEmpty()));
-        PartitionFetch part =
-                new PartitionFetch(shard, partition, wanted, limits.committedOnly(), reply);
+        PartitionFetch part = new PartitionFetch(shard, partition, wanted, this, reply);
         parts.add(part);
         shard.add(part);
     }

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
+import io.hadron.control.shard.ReadMemory;
+import io.hadron.control.stream.FetchAhead;
 import io.hadron.control.stream.Fetched;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.control.stream.SharedFetch;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.replication.StopReason;
+import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
+import io.hadron.storage.StorageLimits;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,18 +27,33 @@ class SharedFetchTest extends OnePartition {
         final List<Payload> batches = new CopyOnWriteArrayList<>();
         final List<Failure> failures = new CopyOnWriteArrayList<>();
         final AtomicInteger ends = new AtomicInteger();
+        final List<Long> offsets = new CopyOnWriteArrayList<>();
         final SharedFetch fetch;
 
         Fetching(PartitionBench bench, int minBytes, int maxBytes, int times) {
+            this(bench, minBytes, maxBytes, times, new FetchAhead(new ReadMemory(0)), 0);
+        }
+
+        Fetching(
+                PartitionBench bench,
+                int minBytes,
+                int maxBytes,
+                int times,
+                FetchAhead ahead,
+                long offset) {
             fetch =
                     new SharedFetch(
                             new SharedFetch.Limits(minBytes, maxBytes, FOR_LONG, false),
+                            ahead,
                             ends::incrementAndGet);
             for (int i = 0; i < times; i++) {
                 fetch.add(
                         bench.partition,
                         new SharedFetch.Wanted(
-                                PartitionBench.STREAM_GROUP, KafkaOffsets.ANY_TERM, 0, 1 << 20),
+                                PartitionBench.STREAM_GROUP,
+                                KafkaOffsets.ANY_TERM,
+                                offset,
+                                1 << 20),
                         this);
             }
             fetch.start();
@@ -43,6 +62,7 @@ class SharedFetchTest extends OnePartition {
         @Override
         public void answer(Fetched value, List<Payload> found) {
             batches.addAll(found);
+            found.forEach(it -> offsets.add(BatchView.of(it.bytes(), 0).baseOffset()));
         }
 
         @Override
@@ -60,6 +80,33 @@ class SharedFetchTest extends OnePartition {
     private static void append(PartitionBench bench, int sequence) {
         PartitionBench.Fate fate = bench.produce(1, 1_000, AckLevel.MAJORITY, sequence);
         bench.until(() -> fate.acks.get() == 1);
+    }
+
+    @Test
+    void aReaderOfTheDiskIsReadAheadAndMayJumpOrLeave() throws InterruptedException {
+        ReadMemory memory = new ReadMemory(5_000);
+        FetchAhead ahead = new FetchAhead(memory);
+        try (var bench = new PartitionBench(disk, groups, 1, StorageLimits.DEFAULT, 0)) {
+            for (int i = 0; i < 30; i++) {
+                append(bench, i);
+            }
+            boolean wasAhead = false;
+            for (long offset : List.of(1L, 5L, 9L, 13L, 2L, 6L, 10L, 14L, 18L)) {
+                Fetching next = new Fetching(bench, 1, 5_000, 1, ahead, offset);
+                assertThat(next.await(bench)).hasSize(4);
+                assertThat(next.offsets)
+                        .containsExactly(offset, offset + 1, offset + 2, offset + 3);
+                wasAhead |= !isFree(memory);
+            }
+            assertThat(wasAhead).isTrue();
+            bench.until(() -> isFree(memory));
+        }
+    }
+
+    private static boolean isFree(ReadMemory memory) {
+        boolean free = memory.tryTake(1);
+        memory.giveBack(free ? 1 : 0);
+        return free;
     }
 
     @Test

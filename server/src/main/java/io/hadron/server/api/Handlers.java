@@ -2,6 +2,7 @@ package io.hadron.server.api;
 
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.TrafficObserver;
+import io.hadron.control.shard.ReadMemory;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.proto.wire.AllocateProducerResponse;
 import io.hadron.proto.wire.AuditRequest;
@@ -27,6 +28,10 @@ final class Handlers {
     final SystemStreamUse system;
     final ProduceRequests produce;
     final ReadRequests read;
+
+    /** At most 1/16 of direct memory holds batches for the next fetches. */
+    final ReadMemory aheadMemory;
+
     final TransactionRequests transact;
     final TransactionAnswers transactions;
     final ConsumeRequests consume;
@@ -74,6 +79,7 @@ final class Handlers {
         this.transact = new TransactionRequests(lookup, checks);
         this.transactions = new TransactionAnswers(lookup, system);
         this.read = new ReadRequests(lookup);
+        this.aheadMemory = new ReadMemory(config.limits().directMemory().bytes() / 16);
         this.consume = new ConsumeRequests(lookup, fresh, traffic, virtualThreads);
         this.pipelines = new PipelineRequests(lookup, fresh, checks);
         this.topics = new TopicRequests(node.topics(), checks, metadata);

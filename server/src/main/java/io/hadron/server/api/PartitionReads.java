@@ -1,6 +1,7 @@
 package io.hadron.server.api;
 
 import io.hadron.control.session.Reply;
+import io.hadron.control.stream.FetchAhead;
 import io.hadron.control.stream.Fetched;
 import io.hadron.control.stream.OffsetQuestion;
 import io.hadron.control.stream.SharedFetch;
@@ -22,6 +23,7 @@ public final class PartitionReads {
 
     private final ApiConnection connection;
     private final Handlers node;
+    private final FetchAhead ahead;
 
     /** A connection's reads of a stream leave one audit record, as a channel does. */
     private final Set<ObjectId> audited = ConcurrentHashMap.newKeySet();
@@ -31,6 +33,7 @@ public final class PartitionReads {
     public PartitionReads(ApiConnection connection) {
         this.connection = connection;
         this.node = connection.api.handlers;
+        this.ahead = new FetchAhead(node.aheadMemory);
     }
 
     /**
@@ -40,7 +43,7 @@ public final class PartitionReads {
      * @return an action that ends the wait
      */
     public Runnable fetch(List<Part> parts, SharedFetch.Limits limits, Runnable done) {
-        SharedFetch fetch = new SharedFetch(limits, done);
+        SharedFetch fetch = new SharedFetch(limits, ahead, done);
         boolean failed = false;
         for (Part part : parts) {
             SharedFetch.Wanted wanted = part.wanted();
