@@ -66,6 +66,7 @@ record Requests(
         if (row.isEnding()) {
             retryAfterEnd(slot, init, answer);
         } else if (repeated) {
+            slots.update(slot, row.heldBy(row.producer(), known, init.timeoutMs()));
             afterCommit(slot, slot.granted(), answer);
         } else if (row.isOpen() || slot.unsure) {
             lifecycle.abort(slot, Cause.NEW_EPOCH);

@@ -14,7 +14,7 @@ import io.hadron.server.api.KafkaTransactions;
 import io.hadron.server.api.RequestFailure;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

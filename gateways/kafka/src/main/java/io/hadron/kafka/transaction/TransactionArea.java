@@ -2,7 +2,7 @@ package io.hadron.kafka.transaction;
 
 import io.hadron.kafka.api.Area;
 import io.hadron.kafka.api.Routes;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The requests for producer ids and transactions, of both transaction versions. */
