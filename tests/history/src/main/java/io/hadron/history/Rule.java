@@ -46,7 +46,9 @@ public enum Rule {
     TE_EXACTLY_ONCE,
     /** T-F: an offset that a client was told is the offset of the committed record. */
     TF_TOLD_OFFSETS,
-    /** T-G: one of Kafka's producers commits nothing after its id has got a newer epoch. */
+    /**
+     * T-G: one of Kafka's producers writes and commits nothing after its id has got a newer epoch.
+     */
     TG_FENCING,
     /** Within the horizon, an OutTable stream has at most one record for each id. */
     O1_ONE_RECORD,

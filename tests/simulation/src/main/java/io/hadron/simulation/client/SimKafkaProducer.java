@@ -5,6 +5,7 @@ import io.hadron.core.model.ProducerEpoch;
 import io.hadron.core.transaction.kafka.KafkaOutcome;
 import io.hadron.core.transaction.kafka.KafkaRequest;
 import io.hadron.core.transaction.kafka.PartitionSet;
+import io.hadron.history.Rule;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.simulation.broker.KafkaDoor;
 import io.hadron.simulation.broker.SimUpdate;
@@ -128,16 +129,7 @@ public final class SimKafkaProducer {
         for (int i = dice.between(1, 2); i > 0; i--) {
             updates.add(checker.write(attempt, SimKeyWriter.drawKey(around), dice.chance(0.2)));
         }
-        int sequence = sequences.merge(partition, updates.size(), Integer::sum) - updates.size();
-        var stamp =
-                new ProducerStamp(
-                        attempt.producer.id(), (short) attempt.producer.epoch(), sequence);
-        var batch =
-                new KafkaDoor.Batch(
-                        partition,
-                        new TransactionClaim(id, versionTwo),
-                        stamp,
-                        updates.stream().map(SimUpdate::text).toList());
+        KafkaDoor.Batch batch = batch(attempt, partition, updates);
         this.<Long>retry(
                 partition,
                 () -> attempt.equals(writing),
@@ -154,6 +146,36 @@ public final class SimKafkaProducer {
                         written(attempt);
                     }
                 });
+    }
+
+    private KafkaDoor.Batch batch(Attempt attempt, long partition, List<SimUpdate> updates) {
+        int sequence = sequences.merge(partition, updates.size(), Integer::sum) - updates.size();
+        var stamp =
+                new ProducerStamp(
+                        attempt.producer.id(), (short) attempt.producer.epoch(), sequence);
+        return new KafkaDoor.Batch(
+                partition,
+                new TransactionClaim(id, versionTwo),
+                stamp,
+                updates.stream().map(SimUpdate::text).toList());
+    }
+
+    /** Sends one more batch in the epoch of a transaction that all its partitions have ended. */
+    private void straggle(ProducerEpoch ended) {
+        Attempt late = checker.begin(ended);
+        long partition = dice.pick(targets.partitions());
+        KafkaDoor.Batch batch = batch(late, partition, List.of(checker.write(late, "late", false)));
+        Consumer<@Nullable Long> answer =
+                offset -> {
+                    if (offset != null && offset >= 0) {
+                        checker.broken(Rule.TG_FENCING, late + " has written after its marker");
+                    }
+                };
+        around.after(
+                dice.between(0, 100),
+                () ->
+                        around.callLeader(
+                                partition, broker -> new KafkaDoor(broker).produce(batch, answer)));
     }
 
     private void giveUp(Attempt attempt) {
@@ -192,6 +214,10 @@ public final class SimKafkaProducer {
                     }
                     commits += commit ? 1 : 0;
                     if (versionTwo) {
+                        // An answer to the first try came too soon to lack confirmations.
+                        if (!doubtful && misbehaves(0.3)) {
+                            straggle(attempt.producer);
+                        }
                         newEpoch(granted.producer());
                     } else if (doubtful) {
                         init(attempt.producer); // in version 1, a late request would join the

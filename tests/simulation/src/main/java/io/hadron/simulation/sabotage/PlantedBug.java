@@ -148,9 +148,9 @@ public enum PlantedBug {
     /**
      * A partition admits the batch of one of Kafka's transactions without its controller's answer.
      */
-    KAFKA_JOIN_NOT_AWAITED("TA TB TD"),
+    KAFKA_JOIN_NOT_AWAITED("TA TB TD TG"),
     /** The controller's answer counts although the transaction's marker has overtaken it. */
-    KAFKA_LATE_JOIN_COUNTS("TA TB TD"),
+    KAFKA_LATE_JOIN_COUNTS("TA TB TD TG"),
     /**
      * A partition does not keep the last ended number, so a late marker ends the next transaction.
      */
