@@ -25,6 +25,7 @@ final class LogScan {
     private final Store store;
     private final long group;
     private final ByteBuffer buffer;
+    private final int mostBatchBytes;
     private final LongConsumer spent;
     private long from;
     private long next;
@@ -32,7 +33,8 @@ final class LogScan {
     /**
      * @param spent gets the size of each read
      */
-    LogScan(Store store, long group, ByteBuffer buffer, LongConsumer spent) {
+    LogScan(Store store, long group, ByteBuffer buffer, int mostBatchBytes, LongConsumer spent) {
+        this.mostBatchBytes = mostBatchBytes;
         this.store = store;
         this.group = group;
         this.buffer = buffer;
@@ -64,8 +66,7 @@ final class LogScan {
                 case ReadOutcome.Batches _ -> {
                     return split(target.flip(), end);
                 }
-                case ReadOutcome.TooSmall small ->
-                        target = ByteBuffer.allocate(small.neededBytes());
+                case ReadOutcome.TooSmall small -> target = roomFor(small.neededBytes());
                 case ReadOutcome.BelowLowMark below -> next = below.lowMark();
                 case ReadOutcome.Corrupt damage -> throw new DamageException(damage);
                 case ReadOutcome.EndOfLog last ->
@@ -74,6 +75,20 @@ final class LogScan {
             }
         }
         return List.of();
+    }
+
+    private ByteBuffer roomFor(int batchBytes) {
+        if (batchBytes > mostBatchBytes) {
+            throw new IllegalStateException(
+                    "the batch at offset "
+                            + next
+                            + " has "
+                            + batchBytes
+                            + " bytes, and this heap allows "
+                            + mostBatchBytes
+                            + "; raise HADRON_HEAP");
+        }
+        return ByteBuffer.allocate(batchBytes);
     }
 
     private List<BatchView> split(ByteBuffer read, long end) {

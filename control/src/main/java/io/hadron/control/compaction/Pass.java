@@ -9,7 +9,6 @@ import io.hadron.core.compaction.CleanPart;
 import io.hadron.core.compaction.KeyMap;
 import io.hadron.core.compaction.PassPlan;
 import io.hadron.proto.batch.BatchCodec;
-import io.hadron.proto.batch.BatchLimits;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchThinner;
 import io.hadron.proto.batch.BatchView;
@@ -26,8 +25,11 @@ import java.util.function.Consumer;
  * its low mark. Steps run on the cleaner's thread and writes on the shard, never both at once.
  */
 final class Pass {
-    private static final int MOST_UNCOMPRESSED =
-            BatchLimits.forRecordBytes(BatchLimits.LARGEST_RECORD_BYTES).maxUncompressedBytes();
+    /**
+     * Thinning holds several copies of a batch. A larger batch fails its pass, and does not end the
+     * node.
+     */
+    private static final int HEAP_SHARE = 8;
 
     private final Cleaner cleaner;
     private final Cleaner.Replica replica;
@@ -36,6 +38,7 @@ final class Pass {
     private final Payload memory;
     private final NewestOffsets newest;
     private final LogScan scan;
+    private final int mostBatchBytes;
     private PassPlan plan;
     private CleanPart cleaned = CleanPart.NONE;
     private boolean omitted;
@@ -46,13 +49,20 @@ final class Pass {
         this.plan = plan;
         this.log = replica.partition.log();
         this.store = log.shard().store();
+        this.mostBatchBytes = Math.clamp(log.sizes().heapBytes() / HEAP_SHARE, 1, 1 << 30);
         int mapBytes = KeyMap.bytesFor(plan.end() - plan.mapFrom(), cleaner.sizes().mapBytes());
         int stepBytes = cleaner.sizes().stepBytes();
         this.memory = cleaner.memory().allocate(mapBytes);
         this.newest = new NewestOffsets(memory.bytes());
         // Compressed records are unpacked into the kind of memory that holds their batch, and only
         // the heap frees that promptly.
-        this.scan = new LogScan(store, log.group(), ByteBuffer.allocate(stepBytes), cleaner::read);
+        this.scan =
+                new LogScan(
+                        store,
+                        log.group(),
+                        ByteBuffer.allocate(stepBytes),
+                        mostBatchBytes,
+                        cleaner::read);
     }
 
     void start() {
@@ -89,7 +99,7 @@ final class Pass {
     }
 
     private void map(BatchCodec codec) {
-        BatchReader reader = new BatchReader(codec, MOST_UNCOMPRESSED);
+        BatchReader reader = new BatchReader(codec, mostBatchBytes);
         StoredTables tables = tables();
         for (BatchView batch : scan.step(plan.end())) {
             if (batch.isControl() || tables.isDropped(batch)) {
@@ -127,8 +137,7 @@ final class Pass {
         Replacements result =
                 new Replacements(scan.from(), store.health().space() == SpaceState.FULL);
         Sweep sweep =
-                new Sweep(
-                        plan, newest, tables(), new BatchThinner(codec, MOST_UNCOMPRESSED), result);
+                new Sweep(plan, newest, tables(), new BatchThinner(codec, mostBatchBytes), result);
         sweep.over(batches);
         checkSizes(batches, result.batches());
         omitted |= result.hasOmitted();

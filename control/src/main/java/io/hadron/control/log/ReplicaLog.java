@@ -329,9 +329,7 @@ public final class ReplicaLog {
         return machine.committedEnd();
     }
 
-    /**
-     * The number of control batches (starts of terms) between this offset and the committed end.
-     */
+    /** The number of term starts between this offset and the committed end. */
     public long controlOffsetsFrom(long offset) {
         return machine.terms().startsWithin(offset, machine.committedEnd());
     }

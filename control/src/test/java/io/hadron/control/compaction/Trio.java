@@ -87,6 +87,7 @@ final class Trio {
     final Map<Integer, Node> up = new TreeMap<>();
     final List<NodeId> leaving = new ArrayList<>();
     final List<Integer> askedForRepair = new ArrayList<>();
+    long heapBytes = 1 << 30;
     private long nowMs = 1_700_000_000_000L;
     private long term;
     private int leader = 1;
@@ -111,7 +112,7 @@ final class Trio {
             StreamClock clock = StreamClock.of(() -> Instant.ofEpochMilli(nowMs));
             var logs =
                     new LogServices(
-                            TestHost.of(this.id),
+                            TestHost.of(this.id, heapBytes),
                             this,
                             new LogReader(store, Trio::allocate, this, TrafficObserver.NONE),
                             this,
