@@ -48,6 +48,7 @@ class AllClientsTest {
         library("kafkajs", Client::kafkaJs);
         library("sarama", Client::sarama);
         library("kcat", Client::kcat);
+        TRIALS.put("kcat-transaction", KcatTransaction::run);
         TRIALS.put("tools-commands", scene -> new ToolTrials(scene, KAFKA).commands());
         TRIALS.put("tools-compatibility", scene -> new ToolTrials(scene, KAFKA).compatibility());
         TRIALS.put("tools-verifiable", scene -> new ToolTrials(scene, KAFKA).verifiable());

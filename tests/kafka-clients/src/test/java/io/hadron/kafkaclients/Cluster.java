@@ -30,6 +30,7 @@ final class Cluster implements AutoCloseable {
     private static final int NODES = 3;
 
     private final Path data = Files.createTempDirectory("hadron-kafka-clients");
+    private final Path logs;
     private final Map<Integer, NodeCommand> commands = new TreeMap<>();
     private final Map<Integer, NodeProcess> nodes = new TreeMap<>();
     private final List<String> addresses = new ArrayList<>();
@@ -37,7 +38,7 @@ final class Cluster implements AutoCloseable {
 
     /** Prepares the nodes; {@link #heal} starts them. */
     Cluster(String name) throws IOException {
-        Path logs = Scene.emptyFolder(name);
+        logs = Scene.emptyFolder(name);
         for (int id = 1; id <= NODES; id++) {
             String node = "node-" + id;
             int port = LocalPorts.free();
@@ -57,6 +58,8 @@ final class Cluster implements AutoCloseable {
                                     ProcessBuilder.Redirect.appendTo(
                                             logs.resolve(node + ".log").toFile()));
             if (id > 1) {
+                // Each node waits for the id of the one before, so that ids match names.
+                command.arguments("--after", data + "/node-" + (id - 1) + "/node.properties");
                 command.set("HADRON_CLUSTER_JOIN", String.join(",", addresses));
             }
             commands.put(id, command);
@@ -72,10 +75,12 @@ final class Cluster implements AutoCloseable {
     /** Starts the nodes that do not run, and waits until all replicas are in sync. */
     void heal() throws IOException, InterruptedException {
         for (int id = 1; id <= NODES; id++) {
-            if (!nodes.containsKey(id) || !nodes.get(id).isAlive()) {
+            if (!nodes.containsKey(id)) {
                 nodes.put(id, commands.get(id).start("node-" + id));
-                nodes.get(id).awaitReady(Scene.PATIENCE);
             }
+        }
+        for (NodeProcess node : nodes.values()) {
+            node.awaitReady(Scene.PATIENCE);
         }
         try (HadronClient client = connect()) {
             Awaitility.await()
@@ -94,8 +99,15 @@ final class Cluster implements AutoCloseable {
 
     /** Sends SIGKILL to a node. */
     void kill(int id) {
-        assertThat(nodes.values()).as("nodes before the kill").allMatch(NodeProcess::isAlive);
-        nodes.get(id).kill();
+        assertThat(nodes).as("nodes before the kill").hasSize(NODES);
+        nodes.remove(id).kill();
+    }
+
+    /** Fails if a node has ended by itself. The next {@link #heal} starts that node. */
+    void checkRuns() {
+        assertThat(nodes.values().removeIf(node -> !node.isAlive()))
+                .withFailMessage("a node has ended by itself; see %s", logs)
+                .isFalse();
     }
 
     /** Reads a stream with Hadron's own client. */

@@ -109,7 +109,7 @@ final class Scene implements AutoCloseable {
         };
     }
 
-    /** Waits for a condition. Fails at once when a program ends by itself. */
+    /** Waits for a condition. Fails at once when a node or a program ends by itself. */
     void await(String what, Callable<Boolean> condition) {
         Awaitility.await(what + " (logs: " + folder + ")")
                 .atMost(PATIENCE)
@@ -118,6 +118,7 @@ final class Scene implements AutoCloseable {
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .until(() -> {
+                    cluster.checkRuns();
                     for (Program program : programs) {
                         program.checkRuns();
                     }
