@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
@@ -59,7 +58,7 @@ record GroupAdministration(Coordinator coordinator, AuditSink trail) {
                 groups -> {
                     for (var group : groups) {
                         if (request.includeAuthorizedOperations() && group.errorCode() == 0) {
-                            group.setAuthorizedOperations(operations(call, group.groupId()));
+                            group.setAuthorizedOperations(call.operationsOn(group.groupId()));
                         }
                     }
                     return new DescribeGroupsResponse(
@@ -103,7 +102,7 @@ record GroupAdministration(Coordinator coordinator, AuditSink trail) {
                     .setErrorMessage("the group reads a topic that you may not view");
         }
         return withOperations && group.errorCode() == 0
-                ? group.setAuthorizedOperations(operations(call, group.groupId()))
+                ? group.setAuthorizedOperations(call.operationsOn(group.groupId()))
                 : group;
     }
 
@@ -144,21 +143,5 @@ record GroupAdministration(Coordinator coordinator, AuditSink trail) {
 
     private GroupCoordinator view(GroupCall call, String id) throws InterruptedException {
         return call.enter(coordinator, id, KafkaGroupNeeds.view(id));
-    }
-
-    /** Returns the rights of a caller who may view the group, as Kafka's bits. */
-    private static int operations(GroupCall call, String id) {
-        int bits = bit(AclOperation.DESCRIBE) | bit(AclOperation.DESCRIBE_CONFIGS);
-        if (call.allows(KafkaGroupNeeds.member(id))) {
-            bits |= bit(AclOperation.READ);
-        }
-        if (call.allows(KafkaGroupNeeds.manage(id))) {
-            bits |= bit(AclOperation.DELETE) | bit(AclOperation.ALTER_CONFIGS);
-        }
-        return bits;
-    }
-
-    private static int bit(AclOperation operation) {
-        return 1 << operation.code();
     }
 }

@@ -6,6 +6,7 @@ import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.group.coordinator.Coordinator;
+import io.hadron.kafka.topic.AllowedOperations;
 import io.hadron.kafka.topic.Topics;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
@@ -88,6 +89,10 @@ final class GroupCall {
     /** Checks the needs of a row in a list, without a record in the audit trail. */
     boolean allows(Needs needs) {
         return catalog.allows(needs);
+    }
+
+    int operationsOn(String group) {
+        return new AllowedOperations(catalog).onGroup(group);
     }
 
     boolean shows(String topic) {

@@ -31,7 +31,8 @@ final class GroupPicture {
     }
 
     void add(DescribeGroupsResponseData.DescribedGroup classic) {
-        group.setProtocol("classic").setState(classic.groupState());
+        group.setProtocol(classic.protocolType().isEmpty() ? "none" : "classic")
+                .setState(classic.groupState());
         for (var member : classic.members()) {
             int index =
                     addMember(

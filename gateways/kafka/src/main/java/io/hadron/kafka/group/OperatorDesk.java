@@ -164,7 +164,7 @@ record OperatorDesk(KafkaHost host, Coordinator coordinator) implements KafkaGro
 
     @Override
     public boolean isFull() {
-        return coordinator.keys() >= coordinator.keyLimit();
+        return coordinator.keys() >= coordinator.keyLimit() / 10 * 9;
     }
 
     private GroupCoordinator of(String id) throws InterruptedException {

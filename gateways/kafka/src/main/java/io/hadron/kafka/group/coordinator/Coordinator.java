@@ -182,6 +182,7 @@ public final class Coordinator implements AutoCloseable {
             }
             if (known != null) {
                 known.topics.update(host.metadata(), known.service::onMetadataUpdate);
+                known.configs.update(host.metadata(), known.service);
                 advance(known, index);
             }
         } catch (RuntimeException e) {

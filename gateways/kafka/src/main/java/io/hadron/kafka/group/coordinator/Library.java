@@ -30,6 +30,7 @@ final class Library implements AutoCloseable {
 
     final TopicImage topics = new TopicImage();
     final LogLoader loader = new LogLoader(topics);
+    final ConsumerConfigs configs = new ConsumerConfigs();
     final GroupCoordinator service;
     private final Metrics metrics = new Metrics();
 
