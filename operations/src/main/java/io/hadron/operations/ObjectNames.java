@@ -1,11 +1,13 @@
 package io.hadron.operations;
 
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.KafkaGroupName;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.Spelling;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -120,6 +122,12 @@ public final class ObjectNames {
 
     /** Parses a name and checks it against the naming rules before any request is sent. */
     public ObjectRef ref(String kind, String argument) {
+        if (kind.equals("Group") && kafkaGroup(argument) != null) {
+            throw OperationFailure.usage(
+                    Names.quoted(argument)
+                            + " is a group of Kafka's clients, which only keeps offsets",
+                    "use hadron group list, describe, seek or delete");
+        }
         int slash = argument.indexOf('/');
         String namespace = slash < 0 ? defaultNamespace.get() : argument.substring(0, slash);
         String name = argument.substring(slash + 1);
@@ -131,9 +139,30 @@ public final class ObjectNames {
         if (!namespace.equals(NamespaceName.SYSTEM.value())) {
             check("namespace", namespace, Names.namespaceProblem(namespace));
         }
-        if (!Owned.isOwned(name)) { check("name", name, kind.equals("Stream") ? Names.streamProblem(name) : Names.objectProblem(name));
+        if (!Owned.isOwned(name)) {
+            check(
+                    "name",
+                    name,
+                    kind.equals("Stream") ? Names.streamProblem(name) : Names.objectProblem(name));
         }
         return new ObjectRef(kind, namespace, name);
+    }
+
+    /** Parses {@code [NAMESPACE/]kafka:ID}. Returns null for any other name. */
+    public @Nullable KafkaGroupName kafkaGroup(String argument) {
+        int slash = KafkaGroupName.parse(argument) == null ? argument.indexOf('/') : -1;
+        KafkaGroupName name = KafkaGroupName.parse(argument.substring(slash + 1));
+        for (String namespace :
+                Arrays.asList(given, slash < 0 ? null : argument.substring(0, slash))) {
+            if (name != null && namespace != null && !namespace.equals(name.namespace())) {
+                throw OperationFailure.usage(
+                        Names.quoted(name.toString()) + " is not in the namespace " + namespace,
+                        "its id gives it the namespace "
+                                + name.namespace()
+                                + "; name that one, or none");
+            }
+        }
+        return name;
     }
 
     /** Fails as wrong usage if there is a problem. */

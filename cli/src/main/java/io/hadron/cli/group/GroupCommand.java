@@ -8,11 +8,12 @@ import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.client.StartAt;
-import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.KafkaGroupName;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.group.GroupOperations;
+import io.hadron.operations.group.KafkaGroups;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,6 +34,17 @@ import picocli.CommandLine.Parameters;
             GroupCommand.Delete.class
         })
 public final class GroupCommand {
+    private static final String ANY_GROUP = "[NAMESPACE/]NAME, or kafka:ID";
+
+    private static int print(Session session, Report<ObjectNode> group) {
+        session.output()
+                .object(
+                        group.json(),
+                        group.json().has("kafka") ? KafkaGroupText::of : GroupText::of);
+        session.output().flush();
+        return session.finish(group);
+    }
+
     @Command(name = "list", aliases = "ls", description = "List consumer groups.")
     static final class ListGroups extends CliCommand {
         private static final Table TABLE =
@@ -63,17 +75,23 @@ public final class GroupCommand {
 
         @Override
         protected int run(Session session) {
-            Report<ObjectNode> report = act(session, session.group(group));
-            session.output().object(report.json(), GroupText::of);
-            return session.finish(report);
+            return print(session, act(session, session.group(group)));
         }
     }
 
     @Command(name = "describe", description = "Show a group, partition by partition.")
-    static final class Describe extends OneGroup {
+    static final class Describe extends CliCommand {
+        @Parameters(index = "0", paramLabel = "GROUP", description = ANY_GROUP)
+        private String group = "";
+
         @Override
-        Report<ObjectNode> act(Session session, String name) {
-            return GroupOperations.describe(session, name);
+        protected int run(Session session) {
+            KafkaGroupName kafka = session.names().kafkaGroup(group);
+            return print(
+                    session,
+                    kafka == null
+                            ? GroupOperations.describe(session, session.group(group))
+                            : KafkaGroups.describe(session, kafka));
         }
     }
 
@@ -98,10 +116,10 @@ public final class GroupCommand {
             description = {
                 "Move a group to another position. Its next message is the one at that position.",
                 "Unfinished messages before it are skipped, but delayed ones come when they are due.",
-                "Consumers continue by themselves."
+                "Consumers continue by themselves. Kafka's consumers must be stopped first."
             })
     static final class Seek extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
+        @Parameters(index = "0", paramLabel = "GROUP", description = ANY_GROUP)
         private String group = "";
 
         @Option(
@@ -122,15 +140,27 @@ public final class GroupCommand {
                 description = "Only in this partition.")
         private @Nullable Integer partition;
 
+        @Option(
+                names = "--stream",
+                paramLabel = "STREAM",
+                description = "Only in this stream of a group kafka:ID.")
+        private @Nullable String stream;
+
         @Override
         protected int run(Session session) {
-            String name = session.group(group);
+            KafkaGroupName kafka = session.names().kafkaGroup(group);
             StartAt start = Starts.parse(session, "--to", to);
-            Report<ObjectNode> report =
-                    GroupOperations.seek(session, name, start, partition, dropDelayed);
-            session.output().object(report.json(), GroupText::of);
-            session.output().flush();
-            return session.finish(report);
+            if (kafka != null) {
+                return print(
+                        session,
+                        KafkaGroups.seek(
+                                session, kafka, KafkaGroups.move(kafka, start, stream, partition)));
+            }
+            KafkaGroups.requireNoStream(stream);
+            return print(
+                    session,
+                    GroupOperations.seek(
+                            session, session.group(group), start, partition, dropDelayed));
         }
     }
 
@@ -141,7 +171,7 @@ public final class GroupCommand {
                 "On a terminal, the command asks for confirmation."
             })
     static final class Delete extends CliCommand {
-        @Parameters(index = "0", paramLabel = "GROUP", description = "[NAMESPACE/]NAME")
+        @Parameters(index = "0", paramLabel = "GROUP", description = ANY_GROUP)
         private String group = "";
 
         @Option(
@@ -156,12 +186,15 @@ public final class GroupCommand {
 
         @Override
         protected int run(Session session) {
-            String name = session.group(group);
-            ObjectRef ref = session.names().ref("Group", name);
+            KafkaGroupName kafka = session.names().kafkaGroup(group);
+            String name = kafka == null ? session.group(group) : kafka.toString();
             String question = "Delete the group " + name + " and its position?";
+            Runnable confirm = () -> Confirmation.ask(session, yes, question);
             ObjectNode node =
-                    GroupOperations.delete(
-                            session, ref, takeOver, () -> Confirmation.ask(session, yes, question));
+                    kafka == null
+                            ? GroupOperations.delete(
+                                    session, session.names().ref("Group", name), takeOver, confirm)
+                            : KafkaGroups.delete(session, kafka, confirm);
             session.output().object(node, n -> "Deleted group " + name + ".\n");
             return ExitCode.OK;
         }

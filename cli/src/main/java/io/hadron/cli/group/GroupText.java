@@ -68,7 +68,7 @@ public final class GroupText {
         return Figures.count(number.asLong());
     }
 
-    private static String lag(JsonNode group) {
+    static String lag(JsonNode group) {
         if (group.path("lag").isNull()) {
             return "unknown, no partition answers";
         }
@@ -138,7 +138,7 @@ public final class GroupText {
                         + String.join(", ", ids);
     }
 
-    private static String members(JsonNode members) {
+    static String members(JsonNode members) {
         List<String> names = new ArrayList<>();
         members.forEach(member -> names.add(member.path("name").asText()));
         return names.isEmpty() ? "-" : String.join(", ", names);

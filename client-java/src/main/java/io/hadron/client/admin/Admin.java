@@ -316,4 +316,9 @@ public interface Admin {
     default void cancelDelayed(String group, int partition, long offset) {
         throw new UnsupportedOperationException("this Admin knows no delays");
     }
+
+    /** Returns the calls on the consumer groups of Kafka's clients. */
+    default KafkaGroupAdmin kafkaGroups() {
+        throw new UnsupportedOperationException("this Admin knows no groups of Kafka's clients");
+    }
 }

@@ -10,19 +10,9 @@ import org.jspecify.annotations.Nullable;
 public record KafkaGroupName(String id) {
     private static final String PREFIX = "kafka:";
 
-    /** Parses {@code kafka:ID}, also after the id's namespace and a slash. Else returns null. */
-    public static @Nullable KafkaGroupName parse(String text) {
-        int at = text.indexOf(PREFIX);
-        if (at < 0) {
-            return null;
-        }
-        KafkaGroupName name = new KafkaGroupName(text.substring(at + PREFIX.length()));
-        return at == 0 || text.equals(name.qualified()) ? name : null;
-    }
-
-    /** Whether a name without its namespace has this form. */
-    public static boolean matches(String name) {
-        return name.startsWith(PREFIX);
+    /** Returns null for a name of another form. */
+    public static @Nullable KafkaGroupName parse(String name) {
+        return name.startsWith(PREFIX) ? new KafkaGroupName(name.substring(PREFIX.length())) : null;
     }
 
     public String namespace() {

@@ -64,6 +64,9 @@ public final class Findings {
         }
         checks.put("Groups", () -> FlowFindings.ofGroups(groups.get(), Instant.now()));
         checks.put(
+                "Kafka's groups",
+                deadline.begin(() -> KafkaGroupFindings.of(admin.kafkaGroups().list(namespace))));
+        checks.put(
                 "Pipelines",
                 deadline.begin(() -> FlowFindings.ofPipelines(admin.pipelines().list(namespace))));
         checks.put(

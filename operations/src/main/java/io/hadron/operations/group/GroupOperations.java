@@ -29,7 +29,13 @@ public final class GroupOperations {
     /** Lists the groups of a namespace; empty = all. */
     public static Report<List<ObjectNode>> list(Call call, String namespace) {
         List<GroupInfo> groups = call.admin().groups(namespace);
-        return report(groups.stream().map(group -> row(group, groups)).toList(), List.of(), groups);
+        return KafkaGroups.addTo(
+                report(
+                        groups.stream().map(group -> row(group, groups)).toList(),
+                        List.of(),
+                        groups),
+                call,
+                namespace);
     }
 
     /** Lists the groups of a stream. */
@@ -37,7 +43,10 @@ public final class GroupOperations {
         List<GroupInfo> all = call.admin().groups(stream.namespace());
         List<GroupInfo> own =
                 all.stream().filter(group -> group.stream().equals(stream.name())).toList();
-        return report(own.stream().map(group -> row(group, all)).toList(), List.of(), own);
+        return KafkaGroups.addTo(
+                report(own.stream().map(group -> row(group, all)).toList(), List.of(), own),
+                call,
+                stream);
     }
 
     /** The group of a redrive has no consumer that could lag. */

@@ -3,6 +3,7 @@ package io.hadron.operations.series;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.KafkaGroupName;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
@@ -52,7 +53,14 @@ public final class Subject {
                     new Measure("diskBytes", "diskUsedBytes", Form.LEVEL),
                     new Measure("diskFreeBytes", Form.LEVEL));
         }
-        ObjectRef ref = names.parse(text);
+        KafkaGroupName kafka =
+                text.startsWith("Group/")
+                        ? names.kafkaGroup(text.substring("Group/".length()))
+                        : null;
+        ObjectRef ref =
+                kafka == null
+                        ? names.parse(text)
+                        : new ObjectRef("Group", kafka.namespace(), kafka.toString());
         String name = ref.toString();
         return switch (ref.kind()) {
             case "Stream" ->
@@ -89,7 +97,10 @@ public final class Subject {
 
     /** A misspelt name must not look like an idle object. */
     void requireExists(Call call) {
-        if (ref != null) {
+        KafkaGroupName kafka = ref == null ? null : KafkaGroupName.parse(ref.name());
+        if (kafka != null) {
+            var _ = call.admin().kafkaGroups().describe(kafka.id());
+        } else if (ref != null) {
             var _ = ObjectOperations.get(call, List.of(ref));
         } else if (!name.isEmpty()
                 && call.admin().status().nodes().stream().noneMatch(node -> concerns(node.id()))) {

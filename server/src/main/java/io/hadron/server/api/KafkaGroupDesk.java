@@ -22,7 +22,7 @@ public interface KafkaGroupDesk {
     /** Deletes a group without members. */
     void delete(String id) throws RequestFailure, InterruptedException;
 
-    /** Whether the heap has no room for further groups and offsets. */
+    /** Whether the heap has little room for further groups and offsets. */
     boolean isFull();
 
     static RequestFailure unknown(String id) {

@@ -10,6 +10,7 @@ import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.KafkaGroupAdmin;
 import io.hadron.client.admin.LevelChange;
 import io.hadron.client.admin.NodeGroup;
 import io.hadron.client.admin.NodeMode;
@@ -235,5 +236,10 @@ public final class AdminCalls implements Admin {
     @Override
     public TransactionInfo abortTransaction(String id) {
         return calls.await(() -> new TransactionQueries(lane).abort(id));
+    }
+
+    @Override
+    public KafkaGroupAdmin kafkaGroups() {
+        return new KafkaGroupCalls(calls);
     }
 }

@@ -2,7 +2,9 @@ package io.hadron.gateway.admin;
 
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.KafkaGroupAdmin;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.KafkaGroupName;
 import io.hadron.core.model.Names;
 import io.hadron.gateway.insight.Polls;
 import io.hadron.gateway.route.Answer;
@@ -14,11 +16,13 @@ import io.hadron.operations.ObjectNames;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
 import io.hadron.operations.group.GroupOperations;
+import io.hadron.operations.group.KafkaGroups;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of {@code hadron group} and {@code hadron explain}. */
 final class GroupRoutes {
@@ -37,6 +41,8 @@ final class GroupRoutes {
                     .required();
     private static final Param<Integer> ONLY =
             Param.integer("partition", 0, Integer.MAX_VALUE, "Only in this partition.");
+    private static final Param<String> ONLY_STREAM =
+            Param.text("stream", "Only in this stream of a group kafka:ID.");
     private static final Param<Boolean> DROP_DELAYED =
             Param.flag("dropDelayed", "Also skip the delayed messages before the position.");
     private static final Param<MatchResult> MESSAGE =
@@ -57,7 +63,7 @@ final class GroupRoutes {
                 Route.get(GROUP, "Show a group, partition by partition.")
                         .command("group describe")
                         .listing()
-                        .handle(ofGroup(GroupOperations::describe)),
+                        .handle(GroupRoutes::describe),
                 Route.get(GROUP + "/delayed", "List the delayed messages of a group.")
                         .command("group delayed")
                         .params(LIMIT)
@@ -74,11 +80,11 @@ final class GroupRoutes {
                         .command("group resume")
                         .handle(ofGroup(GroupOperations::resume)),
                 Route.get(GROUP + "/seek", "Tell the lag that a seek would leave.")
-                        .params(TO, ONLY)
+                        .params(TO, ONLY, ONLY_STREAM)
                         .handle(GroupRoutes::previewSeek),
                 Route.post(GROUP + "/seek", "Move a group to another position.")
                         .command("group seek")
-                        .params(TO, ONLY, DROP_DELAYED)
+                        .params(TO, ONLY, ONLY_STREAM, DROP_DELAYED)
                         .handle(GroupRoutes::seek),
                 Route.post(GROUP + "/cancel", "Finish a delayed message without delivering it.")
                         .command("group delayed")
@@ -104,6 +110,22 @@ final class GroupRoutes {
                 : GroupOperations.listOf(request, names.ref("Stream", stream));
     }
 
+    private static @Nullable KafkaGroupName kafkaGroup(Request request) {
+        return request.names().kafkaGroup(request.path("namespace") + "/" + request.path("name"));
+    }
+
+    private static KafkaGroupAdmin.Move move(Request request, KafkaGroupName group, StartAt start) {
+        return KafkaGroups.move(group, start, request.find(ONLY_STREAM), request.find(ONLY));
+    }
+
+    private static Answer describe(Request request) {
+        KafkaGroupName kafka = kafkaGroup(request);
+        return Answer.report(
+                kafka == null
+                        ? GroupOperations.describe(request, request.group())
+                        : KafkaGroups.describe(request, kafka));
+    }
+
     private static Answer delayed(Request request) {
         return Answer.report(GroupOperations.delayed(request, request.group(), request.get(LIMIT)));
     }
@@ -122,16 +144,30 @@ final class GroupRoutes {
 
     private static Answer previewSeek(Request request) {
         StartAt start = Starts.parse(request, TO.name(), request.get(TO));
+        KafkaGroupName kafka = kafkaGroup(request);
+        if (kafka != null) {
+            return Answer.report(
+                    KafkaGroups.previewSeek(request, kafka, move(request, kafka, start)));
+        }
+        KafkaGroups.requireNoStream(request.find(ONLY_STREAM));
         return Answer.report(
                 GroupOperations.previewSeek(request, request.group(), start, request.find(ONLY)));
     }
 
     private static Answer seek(Request request) {
-        String group = request.group();
         StartAt start = Starts.parse(request, TO.name(), request.get(TO));
+        KafkaGroupName kafka = kafkaGroup(request);
+        if (kafka != null) {
+            return Answer.report(KafkaGroups.seek(request, kafka, move(request, kafka, start)));
+        }
+        KafkaGroups.requireNoStream(request.find(ONLY_STREAM));
         return Answer.report(
                 GroupOperations.seek(
-                        request, group, start, request.find(ONLY), request.get(DROP_DELAYED)));
+                        request,
+                        request.group(),
+                        start,
+                        request.find(ONLY),
+                        request.get(DROP_DELAYED)));
     }
 
     private static Answer cancel(Request request) {
@@ -145,6 +181,10 @@ final class GroupRoutes {
     }
 
     private static Answer delete(Request request) {
+        KafkaGroupName kafka = kafkaGroup(request);
+        if (kafka != null) {
+            return Answer.json(KafkaGroups.delete(request, kafka, () -> {}));
+        }
         ObjectRef ref = request.names().ref("Group", request.group());
         return Answer.json(
                 GroupOperations.delete(

@@ -7,10 +7,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,13 +84,35 @@ class MembersTest {
     @ParameterizedTest
     @ValueSource(strings = {"[", "(((a{1000}){1000}){1000})"})
     void refusesBadPatterns(String pattern) {
-        var join =
-                new ConsumerGroupHeartbeatRequestData()
-                        .setGroupId(group.id())
-                        .setMemberId("m")
-                        .setRebalanceTimeoutMs(1_000)
-                        .setSubscribedTopicRegex(pattern);
-        assertThat(group.errors(join.setTopicPartitions(List.of()), 1))
-                .containsOnly(Errors.INVALID_REGULAR_EXPRESSION);
+        assertThat(group.errors(join(pattern), 1)).containsOnly(Errors.INVALID_REGULAR_EXPRESSION);
+    }
+
+    @Test
+    void groupHasItsOwnHeartbeatInterval() throws Exception {
+        var change =
+                new AlterConfigOp(
+                        new ConfigEntry("consumer.heartbeat.interval.ms", "7000"),
+                        AlterConfigOp.OpType.SET);
+        cluster.admin()
+                .incrementalAlterConfigs(
+                        Map.of(
+                                new ConfigResource(ConfigResource.Type.GROUP, group.id()),
+                                List.of(change)))
+                .all()
+                .get();
+        TestCluster.until(() ->
+                group.<ConsumerGroupHeartbeatResponse>call(join(topic), 1)
+                                .data()
+                                .heartbeatIntervalMs()
+                        == 7_000);
+    }
+
+    private ConsumerGroupHeartbeatRequestData join(String pattern) {
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(group.id())
+                .setMemberId("m")
+                .setRebalanceTimeoutMs(1_000)
+                .setSubscribedTopicRegex(pattern)
+                .setTopicPartitions(List.of());
     }
 }
