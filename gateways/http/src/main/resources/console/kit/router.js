@@ -73,6 +73,9 @@ export function objectHref(kind, name, query) {
     const parts = name.split('/');
     // A link into another namespace takes the sidebar's switch along.
     const ns = address.value.params.get('ns') && parts[0];
+    if (parts[1]?.startsWith('kafka:')) {
+      return href(`/groups/${parts[0]}`, { ns, id: name.slice(name.indexOf(':') + 1), ...query });
+    }
     return href(`/${list}/${parts.map(encodeURIComponent).join('/')}`, { ns, ...query });
   }
   switch (kind) {

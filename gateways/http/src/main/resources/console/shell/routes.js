@@ -28,6 +28,7 @@ const PAGES = {
   '/streams/:namespace/:name': () => import('../pages/streams/stream.js'),
   '/groups': () => import('../pages/groups/list.js'),
   '/groups/:namespace/:name': () => import('../pages/groups/group.js'),
+  '/groups/:namespace': () => import('../pages/groups/kafka.js'),
   '/dlq': () => import('../pages/dlq/list.js'),
   '/dlq/:namespace/:name': () => import('../pages/dlq/letters.js'),
   '/topics': () => import('../pages/topics/topics.js'),

@@ -63,7 +63,7 @@ function PauseOrResume({ group }) {
 }
 
 /** @param {Props} props */
-function Obstacles({ group: { unanswered, partitions } }) {
+export function Obstacles({ group: { unanswered, partitions } }) {
   const problem = partitions.find((partition) => partition.deadLetterProblem)?.deadLetterProblem;
   return html`
     ${unanswered.length > 0 && html`

@@ -8,11 +8,10 @@ import { html } from '../../kit/html.js';
 import { fullName } from '../../kit/lists.js';
 import { Figure, Figures } from '../../kit/page.js';
 import { usePoll } from '../../kit/poll.js';
-import { need } from '../../kit/rights.js';
 import { Notice } from '../../kit/state.js';
 import { parseTime, useZone } from '../../kit/time.js';
 import { withZone } from '../messages/filters.js';
-import { groupRoute, partitionCount } from './summary.js';
+import { groupRoute, needToManage, partitionCount } from './summary.js';
 
 /**
  * @import { DescribedGroup } from './summary.js'
@@ -31,7 +30,7 @@ const TARGETS = [
 export function SeekGroup({ group }) {
   const [open, setOpen] = useState(false);
   return html`
-    <${GuardedButton} icon="history" needs=${[need('manage', fullName(group))]} onClick=${() => setOpen(true)}>
+    <${GuardedButton} icon="history" needs=${[needToManage(group)]} onClick=${() => setOpen(true)}>
       Seek
     <//>
     ${open && html`<${SeekDialog} group=${group} onClose=${() => setOpen(false)} />`}`;
@@ -45,6 +44,7 @@ function SeekDialog({ group, onClose }) {
   const [time, setTime] = useState('15m');
   const [offset, setOffset] = useState('');
   const [partition, setPartition] = useState('');
+  const [stream, setStream] = useState('');
   const [dropDelayed, setDropDelayed] = useState(false);
   const zoneName = useZone() === 'utc' ? 'UTC' : 'local time';
   // A bare number in the field for times would be taken as an offset.
@@ -52,16 +52,17 @@ function SeekDialog({ group, onClose }) {
   const to = { time: isTime ? withZone(time) : '', offset: /^\d+$/.test(offset) ? offset : '' }[target] ?? target;
 
   /** @type {import('../../kit/poll.js').Loaded<Preview>} */
-  const { data, error } = usePoll(to ? route : null, { to, partition });
+  const { data, error } = usePoll(to ? route : null, { to, partition, stream });
   // A seek to the end also skips the messages that arrive after the preview.
   const loses = dropDelayed || to === 'latest' || (data && skipsMessages(group, data));
   const waiting = to ? 'Wait for the preview.' : `Enter ${target === 'time' ? 'a time' : 'an offset'}.`;
+  const busy = group.kafka && group.members ? 'Stop its consumers first.' : '';
   return html`
-    <${ActionDialog} label="Seek" title="Seek ${name}" needs=${[need('manage', name)]} onClose=${onClose}
-      typeName=${loses ? name : undefined} invalid=${data && !error ? '' : waiting}
-      request=${{ method: 'POST', path: route, query: { to, partition, dropDelayed } }}
+    <${ActionDialog} label="Seek" title="Seek ${name}" needs=${[needToManage(group)]} onClose=${onClose}
+      typeName=${loses ? name : undefined} invalid=${busy || (data && !error ? '' : waiting)}
+      request=${{ method: 'POST', path: route, query: { to, partition, stream, dropDelayed } }}
       command=${['group', 'seek', name, `--to=${to}`, partition && `--partition=${partition}`,
-        dropDelayed && '--drop-delayed']}
+        stream && `--stream=${stream}`, dropDelayed && '--drop-delayed']}
       done=${(/** @type {DescribedGroup} */ moved) => `Moved ${name}: its lag is ${count(moved.lag)}`}>
       <div class="row">
         <${Segments} label="Seek to" value=${target} options=${TARGETS} onChange=${setTarget} />
@@ -76,11 +77,18 @@ function SeekDialog({ group, onClose }) {
             <input inputmode="numeric" value=${offset} onInput=${onValue(setOffset)} />
           <//>`}
         <${Field} label="Partition">
-          <input type="number" min="0" max=${partitionCount(group) - 1} placeholder="All" value=${partition}
-            onInput=${onValue(setPartition)} />
+          <input type="number" min="0" max=${group.kafka ? null : partitionCount(group) - 1} placeholder="All"
+            value=${partition} onInput=${onValue(setPartition)} />
         <//>
       </div>
-      <${Check} checked=${dropDelayed} onChange=${setDropDelayed}>Also skip earlier delayed messages<//>
+      ${group.kafka ? html`
+        <${Field} label="Stream">
+          <select value=${stream} onChange=${onValue(setStream)}>
+            <option value="">All</option>
+            ${group.stream.split(',').map((each) => html`<option>${each}</option>`)}
+          </select>
+        <//>` : html`
+        <${Check} checked=${dropDelayed} onChange=${setDropDelayed}>Also skip earlier delayed messages<//>`}
       <${Figures}>
         <${Figure} label="Lag now" value=${count(data?.lag ?? group.lag)} />
         <${Figure} label="Lag after the seek" value=${count(data?.newLag)} />

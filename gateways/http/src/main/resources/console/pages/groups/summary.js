@@ -22,8 +22,10 @@ import { formatTime, useZone } from '../../kit/time.js';
  * @typedef {{key: string, offset: number, behind: number, since: string, state: string}} BlockedKey
  * @typedef {{partition: number, head: number, oldestOutstanding: number, lag: number, lagMs: number,
  *   inFlight: number, waiting: number, redelivered: number, deadLetterProblem: string,
- *   transactions: string[], members: Member[], blockedKeys: BlockedKey[]}} GroupPartition
- * @typedef {Group & {partitions: GroupPartition[]}} DescribedGroup
+ *   transactions: string[], members: Member[], blockedKeys: BlockedKey[], stream?: string}} GroupPartition
+ * @typedef {{id: string, clientId: string, host: string, instanceId: string, partitions: number}} KafkaMember
+ * @typedef {Group & {partitions: GroupPartition[],
+ *   kafka?: {protocol: string, state: string, members: KafkaMember[]}}} DescribedGroup
  */
 
 /** @param {{namespace: string, name: string}} group */
@@ -33,7 +35,15 @@ export function groupRoute({ namespace, name }) {
 
 /** @param {Group} group */
 export function streamOf({ namespace, stream }) {
-  return `${namespace}/${stream}`;
+  return stream.includes('/') ? stream : `${namespace}/${stream}`;
+}
+
+/**
+ * Roles name the group `kafka:shop..billing` as `shop/billing`.
+ * @param {Group} group
+ */
+export function needToManage({ namespace, name }) {
+  return need('manage', `${namespace}/${name.replace(new RegExp(`^kafka:(${namespace}\\.\\.)?`), '')}`);
 }
 
 /** @param {DescribedGroup} group */
@@ -87,7 +97,7 @@ const COLUMNS = [
     title: 'Stream',
     optional: true,
     sort: streamOf,
-    cell: (group) => html`<a href=${objectHref('Stream', streamOf(group))}>${group.stream}</a>`,
+    cell: (group) => group.stream && html`<a href=${objectHref('Stream', streamOf(group))}>${group.stream}</a>`,
   },
   countColumn('Members', (group) => group.members),
   { ...countColumn('In flight', (group) => group.inFlight), optional: true },
@@ -109,6 +119,7 @@ export function GroupTable({ stream, ...rest }) {
       command=${joinCommand(stream ?? 'orders', 'workers', true)} />`;
   return html`
     <${Table} label="Groups" columns=${COLUMNS.filter(({ title }) => !stream || title !== 'Stream')}
-      rowKey=${fullName} href=${(/** @type {Group} */ group) => objectHref('Group', fullName(group))}
+      rowKey=${(/** @type {Group} */ group) => `${fullName(group)} ${group.stream}`}
+      href=${(/** @type {Group} */ group) => objectHref('Group', fullName(group))}
       empty=${empty} ...${rest} />`;
 }

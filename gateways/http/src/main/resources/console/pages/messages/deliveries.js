@@ -65,7 +65,8 @@ export function Deliveries(position) {
       <${Await} of=${usePoll('/groups', { stream: position.stream })}>${(/** @type {Group[]} */ groups) => html`
         <ul class="fates live" aria-label="Deliveries">
           ${groups.slice(0, most).map((group) => html`
-            <${Delivery} key=${group.name} group=${group} ...${position} />`)}
+            <${group.name.startsWith('kafka:') ? KafkaDelivery : Delivery}
+              key=${group.name} group=${group} ...${position} />`)}
           ${!groups.length && html`
             <li>
               <p>No group that you can see consumes this stream. This command starts one:</p>
@@ -104,6 +105,20 @@ function Delivery({ group, partition, offset }) {
           <//>`}
         ${group.deadLetter && ['FINISHED', 'DEAD_LETTERING'].includes(data.reason) && html`
           <${Next} href=${href(`/dlq/${fullName(group)}`)}>Look in its dead letters<//>`}`}
+    </li>`;
+}
+
+/** @param {Position & {group: Group}} props */
+function KafkaDelivery({ group, stream, partition, offset }) {
+  /** @type {import('../../kit/poll.js').Loaded<import('../groups/summary.js').DescribedGroup>} */
+  const { data, error } = usePoll(groupRoute(group));
+  const head = data?.partitions.find((each) => each.stream === stream && each.partition === partition)?.head ?? -1;
+  return html`
+    <li>
+      <a class="fates-name truncate" href=${objectHref('Group', fullName(group))}>${group.name}</a>
+      <${Failure} error=${error} />
+      ${data?.complete && html`
+        <p class="muted">The group has committed ${head > offset ? 'an' : 'no'} offset after this message.</p>`}
     </li>`;
 }
 
