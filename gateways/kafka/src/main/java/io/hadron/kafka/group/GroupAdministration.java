@@ -2,6 +2,7 @@ package io.hadron.kafka.group;
 
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.group.coordinator.Coordinator;
+import io.hadron.kafka.share.ShareGroups;
 import io.hadron.server.api.access.KafkaGroupNeeds;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.audit.AuditSink;
@@ -39,6 +40,7 @@ record GroupAdministration(Coordinator coordinator, AuditSink trail) {
         List<ListedGroup> groups =
                 new ArrayList<>(coordinator.list(exchange.context(), exchange.request().data()));
         groups.removeIf(group -> !call.allows(KafkaGroupNeeds.view(group.groupId())));
+        groups.addAll(ShareGroups.list(exchange.door(), exchange.request().data()));
         exchange.answer(new ListGroupsResponse(new ListGroupsResponseData().setGroups(groups)));
     }
 
@@ -115,7 +117,9 @@ record GroupAdministration(Coordinator coordinator, AuditSink trail) {
         var deleted =
                 GroupCall.each(
                         exchange.request().data().groupsNames(),
-                        id -> delete(exchange, call, id),
+                        id ->
+                                CompletableFuture.completedFuture(
+                                        result(id, delete(exchange, call, id))),
                         GroupAdministration::result);
         call.answer(
                 deleted,
@@ -126,15 +130,20 @@ record GroupAdministration(Coordinator coordinator, AuditSink trail) {
                 });
     }
 
-    private CompletableFuture<DeletableGroupResult> delete(
-            Exchange<?> exchange, GroupCall call, String id) throws InterruptedException {
-        return call.enter(coordinator, id, KafkaGroupNeeds.manage(id))
-                .deleteGroups(exchange.context(), List.of(id), BufferSupplier.NO_CACHING)
-                .thenApply(results -> {
-                    short error = results.iterator().next().errorCode();
-                    call.audit(trail, id, "", error);
-                    return result(id, Errors.forCode(error));
-                });
+    private Errors delete(Exchange<?> exchange, GroupCall call, String id)
+            throws InterruptedException {
+        short error =
+                call.enter(coordinator, id, KafkaGroupNeeds.manage(id))
+                        .deleteGroups(exchange.context(), List.of(id), BufferSupplier.NO_CACHING)
+                        .join()
+                        .iterator()
+                        .next()
+                        .errorCode();
+        if (error == Errors.GROUP_ID_NOT_FOUND.code()) {
+            return ShareGroups.delete(exchange.door(), id);
+        }
+        call.audit(trail, id, "", error);
+        return Errors.forCode(error);
     }
 
     private static DeletableGroupResult result(String id, Errors error) {
