@@ -12,7 +12,7 @@ import io.hadron.kafka.topic.Topics;
 import io.hadron.proto.TransactionIds;
 import io.hadron.server.api.RequestFailure;
 import io.hadron.server.api.access.KafkaGroupNeeds;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.Objects;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.ApiException;

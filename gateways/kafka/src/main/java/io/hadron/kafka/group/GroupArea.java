@@ -3,7 +3,7 @@ package io.hadron.kafka.group;
 import io.hadron.kafka.api.Area;
 import io.hadron.kafka.api.Routes;
 import io.hadron.kafka.group.coordinator.Coordinator;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Consumer groups, their offsets, and the search for coordinators. */
@@ -21,7 +21,8 @@ public final class GroupArea implements Area {
         routes.feature("group.version", 1);
         routes.addBlocking(ApiKeys.FIND_COORDINATOR, 0, 4, new CoordinatorSearch(host)::find);
 
-        Members members = new Members(coordinator);
+        JoinRoom room = new JoinRoom(Runtime.getRuntime().maxMemory() / 16, System::nanoTime);
+        Members members = new Members(coordinator, room);
         routes.addBlocking(ApiKeys.JOIN_GROUP, members::join);
         routes.addBlocking(ApiKeys.SYNC_GROUP, members::sync);
         routes.addBlocking(ApiKeys.HEARTBEAT, members::heartbeat);

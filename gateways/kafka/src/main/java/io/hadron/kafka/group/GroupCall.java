@@ -18,6 +18,7 @@ import io.hadron.server.api.access.Right;
 import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditSink;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -168,7 +169,7 @@ final class GroupCall {
 
     /** Asks about several groups. Each group fails on its own, and the answers keep their order. */
     static <G, A> CompletableFuture<List<A>> each(
-            List<G> groups, Question<G, A> question, BiFunction<G, Errors, A> refused)
+            Collection<G> groups, Question<G, A> question, BiFunction<G, Errors, A> refused)
             throws InterruptedException {
         List<CompletableFuture<A>> answers = new ArrayList<>();
         // A repeated name would multiply the size of the answer.

@@ -31,7 +31,7 @@ import org.apache.kafka.common.utils.BufferSupplier;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 
 /** Answers the requests of members: those of the classic protocol, and the heartbeat of KIP-848. */
-record Members(Coordinator coordinator) {
+record Members(Coordinator coordinator, JoinRoom room) {
 
     void join(Exchange<JoinGroupRequest> exchange) throws InterruptedException {
         JoinGroupRequestData request = exchange.request().data();
@@ -39,9 +39,17 @@ record Members(Coordinator coordinator) {
         GroupCoordinator groups = enter(call, request.groupId());
         coordinator.requireRoomFor(request.groupId());
         exchange.onHurry(() -> exchange.fail(Errors.NOT_COORDINATOR));
-        call.answer(
-                groups.joinGroup(exchange.context(), request, BufferSupplier.NO_CACHING),
-                data -> new JoinGroupResponse(data, exchange.version()));
+        long bytes = room.take(request, exchange.header().clientId());
+        var joined =
+                groups.joinGroup(exchange.context(), request, BufferSupplier.NO_CACHING)
+                        .whenComplete((data, error) ->
+                                room.answered(
+                                        request,
+                                        bytes,
+                                        error == null
+                                                ? Errors.forCode(data.errorCode())
+                                                : Errors.forException(error)));
+        call.answer(joined, data -> new JoinGroupResponse(data, exchange.version()));
     }
 
     void sync(Exchange<SyncGroupRequest> exchange) throws InterruptedException {
@@ -54,7 +62,12 @@ record Members(Coordinator coordinator) {
         exchange.onHurry(() -> exchange.fail(Errors.NOT_COORDINATOR));
         call.answer(
                 groups.syncGroup(exchange.context(), request, BufferSupplier.NO_CACHING),
-                SyncGroupResponse::new);
+                data -> {
+                    if (data.errorCode() == 0) {
+                        room.release(request.groupId());
+                    }
+                    return new SyncGroupResponse(data);
+                });
     }
 
     void heartbeat(Exchange<HeartbeatRequest> exchange) throws InterruptedException {

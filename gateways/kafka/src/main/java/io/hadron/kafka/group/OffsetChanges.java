@@ -10,6 +10,7 @@ import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -27,6 +28,7 @@ import org.apache.kafka.coordinator.group.GroupCoordinator;
 
 /** Commits and deletes offsets. Forbidden and unknown partitions never reach the coordinator. */
 record OffsetChanges(Coordinator coordinator, AuditSink trail) {
+    private static final int RECORD_BYTES = 64;
 
     void commit(Exchange<OffsetCommitRequest> exchange) throws InterruptedException {
         OffsetCommitRequestData request = exchange.request().data().duplicate();
@@ -44,6 +46,10 @@ record OffsetChanges(Coordinator coordinator, AuditSink trail) {
             topic.setTopicId(call.idOf(topic.name()));
         }
         request.topics().removeIf(topic -> topic.partitions().isEmpty());
+        requireOneBatch(
+                request.topics().stream()
+                        .mapToLong(topic ->
+                                bytes(request.groupId(), topic.name(), topic.partitions())));
         if (request.topics().isEmpty()) {
             exchange.answer(response.build());
             return;
@@ -82,6 +88,10 @@ record OffsetChanges(Coordinator coordinator, AuditSink trail) {
                     (error, index) -> response.addPartition(topic.name(), index, error));
         }
         request.topics().removeIf(topic -> topic.partitions().isEmpty());
+        requireOneBatch(
+                request.topics().stream()
+                        .mapToLong(topic ->
+                                bytes(request.groupId(), topic.name(), topic.partitions())));
         if (request.topics().isEmpty()) {
             return CompletableFuture.completedFuture(response.build());
         }
@@ -115,6 +125,10 @@ record OffsetChanges(Coordinator coordinator, AuditSink trail) {
                     (error, index) -> response.addPartition(topic.name(), index, error));
         }
         request.topics().removeIf(topic -> topic.partitions().isEmpty());
+        requireOneBatch(
+                request.topics().stream()
+                        .mapToLong(topic ->
+                                bytes(request.groupId(), topic.name(), topic.partitions())));
         call.answer(
                 groups.deleteOffsets(exchange.context(), request, BufferSupplier.NO_CACHING),
                 data -> {
@@ -155,5 +169,16 @@ record OffsetChanges(Coordinator coordinator, AuditSink trail) {
             }
             return error != Errors.NONE;
         });
+    }
+
+    /** Each record repeats the names, so a small request could fill the heap with its records. */
+    private static void requireOneBatch(LongStream bytesOfTopics) {
+        if (bytesOfTopics.sum() > Coordinator.MAX_BATCH_BYTES) {
+            throw Errors.INVALID_COMMIT_OFFSET_SIZE.exception();
+        }
+    }
+
+    private static long bytes(String group, String topic, List<?> partitions) {
+        return (long) partitions.size() * (RECORD_BYTES + group.length() + topic.length());
     }
 }

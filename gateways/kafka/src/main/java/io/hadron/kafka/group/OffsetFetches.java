@@ -6,9 +6,14 @@ import io.hadron.kafka.topic.Topics;
 import io.hadron.server.api.access.KafkaGroupNeeds;
 import io.hadron.server.api.access.Right;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
@@ -24,9 +29,12 @@ record OffsetFetches(Coordinator coordinator) {
 
     void fetch(Exchange<OffsetFetchRequest> exchange) throws InterruptedException {
         GroupCall call = new GroupCall(exchange);
+        // An offset can have 4 KiB of metadata, so repeated groups and partitions get one answer.
+        Map<String, OffsetFetchRequestGroup> asked = new LinkedHashMap<>();
+        exchange.request().groups().forEach(group -> asked.putIfAbsent(group.groupId(), group));
         call.answer(
                 GroupCall.each(
-                        exchange.request().groups(),
+                        asked.values(),
                         group -> fetch(exchange, call, group.duplicate()),
                         (group, error) ->
                                 OffsetFetchResponse.groupError(group, error, exchange.version())),
@@ -42,7 +50,10 @@ record OffsetFetches(Coordinator coordinator) {
         List<OffsetFetchResponseTopics> forbidden = new ArrayList<>();
         if (asked.topics() != null) {
             List<OffsetFetchRequestTopics> allowed = new ArrayList<>();
+            Set<TopicPartition> seen = new HashSet<>();
             for (OffsetFetchRequestTopics topic : asked.topics()) {
+                topic.partitionIndexes()
+                        .removeIf(index -> !seen.add(new TopicPartition(topic.name(), index)));
                 if (call.refusal(Topics.needs(Right.VIEW, topic.name())) == null) {
                     // The id hides the offsets of an earlier topic with this name.
                     allowed.add(topic.setTopicId(call.idOf(topic.name())));

@@ -13,7 +13,7 @@ import io.hadron.proto.wire.KafkaPosition;
 import io.hadron.proto.wire.KafkaStreamPositions;
 import io.hadron.server.api.KafkaGroupDesk;
 import io.hadron.server.api.RequestFailure;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

@@ -76,6 +76,7 @@ class MembersTest {
                     .all()
                     .get();
             TestCluster.until(() -> RawGroup.assigned(member).size() == 3);
+            member.pause(member.assignment());
             cluster.admin().deleteTopics(List.of(topic)).all().get();
             TestCluster.until(() -> RawGroup.assigned(member).isEmpty());
         }

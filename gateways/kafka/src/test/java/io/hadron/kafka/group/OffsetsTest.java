@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.kafka.fixture.TestCluster;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
@@ -133,5 +135,25 @@ class OffsetsTest {
                     .containsOnly(Errors.INVALID_PRODUCER_ID_MAPPING);
             assertThat(producer.isPending()).isFalse();
         }
+    }
+
+    @Test
+    void repeatedPartitionsFillNeitherHeapNorAnswer() {
+        RawGroup wordy = new RawGroup(cluster, "x".repeat(30_000), "");
+        var commit = wordy.commitOf(topic, 0, 1);
+        commit.topics()
+                .getFirst()
+                .setPartitions(Collections.nCopies(1_000, new OffsetCommitRequestPartition()));
+        assertThat(wordy.errors(commit, 9)).containsOnly(Errors.INVALID_COMMIT_OFFSET_SIZE);
+
+        var fetch = group.fetchOf(topic);
+        fetch.topics().getFirst().setPartitionIndexes(List.of(0, 0, 1));
+        assertThat(
+                        group.<OffsetFetchResponse>call(fetch, 7)
+                                .data()
+                                .topics()
+                                .getFirst()
+                                .partitions())
+                .hasSize(2);
     }
 }

@@ -3,7 +3,7 @@ package io.hadron.kafka.group.coordinator;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.server.api.KafkaGroupHost;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
  * first of them. One thread changes its topics and partitions, so that no load misses a deletion.
  */
 public final class Coordinator implements AutoCloseable {
+    /** The most that one request may write. */
+    public static final int MAX_BATCH_BYTES = 8 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
     private static final int PARTITIONS = KafkaGroupStream.PARTITIONS;
 

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * Appends the library's batches to the tenure that its state was loaded from, and to no later one.
  */
 final class LogWriter implements PartitionWriter {
-    private static final int MAX_BATCH_BYTES = 8 << 20;
 
     private record Verified(Tenure tenure, long transaction) {}
 
@@ -62,7 +61,9 @@ final class LogWriter implements PartitionWriter {
                     new LogConfig(
                             Map.of(
                                     TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
-                                    Math.min(MAX_BATCH_BYTES, tenure(place).maxBatchBytes())));
+                                    Math.min(
+                                            Coordinator.MAX_BATCH_BYTES,
+                                            tenure(place).maxBatchBytes())));
         }
         return config;
     }

@@ -1,0 +1,88 @@
+package io.hadron.kafka.group;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Bounds the heap of joining classic members. The library writes members only at the end of a
+ * rebalance, so the limit of keys does not count them before. Thread-safe.
+ */
+final class JoinRoom {
+    private static final int MEMBER_BYTES = 1 << 10;
+    private static final int PROTOCOL_BYTES = 128;
+
+    private static final class Rebalance {
+        long bytes;
+        long untilNanos;
+    }
+
+    private final long limit;
+    private final LongSupplier nanoTime;
+
+    /** The answered joins of each group, until its assignment is stored or their sessions end. */
+    private final Map<String, Rebalance> answered = new HashMap<>();
+
+    private long used;
+
+    JoinRoom(long limit, LongSupplier nanoTime) {
+        this.limit = limit;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Takes room for a join, or throws an error that clients retry. Returns the bytes taken. */
+    synchronized long take(JoinGroupRequestData join, String clientId) {
+        long bytes =
+                MEMBER_BYTES
+                        + 2L
+                                * (join.groupId().length()
+                                        + clientId.length()
+                                        + Objects.toString(join.groupInstanceId(), "").length());
+        for (var protocol : join.protocols()) {
+            bytes += PROTOCOL_BYTES + protocol.name().length() + protocol.metadata().length;
+        }
+        if (bytes > limit) {
+            throw new PolicyViolationException("the subscription is too large for the node's heap");
+        }
+        if (used + bytes > limit) {
+            long now = nanoTime.getAsLong();
+            answered.entrySet().stream()
+                    .filter(group -> group.getValue().untilNanos - now < 0)
+                    .map(Map.Entry::getKey)
+                    .toList()
+                    .forEach(this::release);
+        }
+        if (used + bytes > limit) {
+            throw new CoordinatorNotAvailableException("too many members are joining");
+        }
+        used += bytes;
+        return bytes;
+    }
+
+    synchronized void answered(JoinGroupRequestData join, long bytes, Errors error) {
+        if (error == Errors.NONE || error == Errors.MEMBER_ID_REQUIRED) {
+            Rebalance rebalance = answered.computeIfAbsent(join.groupId(), _ -> new Rebalance());
+            long until =
+                    nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(join.sessionTimeoutMs());
+            if (rebalance.bytes == 0 || until - rebalance.untilNanos > 0) {
+                rebalance.untilNanos = until;
+            }
+            rebalance.bytes += bytes;
+        } else {
+            used -= bytes;
+        }
+    }
+
+    synchronized void release(String group) {
+        Rebalance ended = answered.remove(group);
+        if (ended != null) {
+            used -= ended.bytes;
+        }
+    }
+}
