@@ -24,7 +24,6 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.KafkaGroupNeeds;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
-import io.hadron.server.gateway.KafkaHost;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,8 +77,7 @@ record KafkaGroupAnswers(
         StreamInfo stream = view.stream(KafkaGroupStream.NAME);
         return stream == null
                         || view.nodes().stream()
-                                .noneMatch(node ->
-                                        node.properties().containsKey(KafkaHost.ADDRESS_PROPERTY))
+                                .noneMatch(node -> node.properties().containsKey("kafkaAddress"))
                 ? Stream.empty()
                 : view.controlGroupsOf(ControlGroupKind.SPC, stream.id()).stream()
                         .map(ControlGroup::leader)
