@@ -73,7 +73,9 @@ export const VALUE_COLUMN = {
   title: 'Value',
   cell: (message) => message.tooLarge
     ? html`<span class="muted">Larger than 8 MiB: read it with hadron peek</span>`
-    : html`<${InlineValue} value=${message.value} encoding=${message.valueEncoding} />`,
+    : message.value === null && message.key !== null
+      ? html`<span class="muted">tombstone</span>`
+      : html`<${InlineValue} value=${message.value} encoding=${message.valueEncoding} />`,
 };
 
 /** @param {{message: Contents}} props */

@@ -119,7 +119,7 @@ final class WorkFindings {
                                     subject
                                             + " is behind, and has lost "
                                             + Finding.counted(skipped, "record")
-                                            + " to retention or a trim.")
+                                            + " to retention, key compaction or a trim.")
                             .advise("Keep its input for longer, or make the sink faster.", describe)
                             .with("count", skipped));
         }
