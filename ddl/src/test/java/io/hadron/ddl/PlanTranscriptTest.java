@@ -51,6 +51,7 @@ class PlanTranscriptTest {
     @ValueSource(
             strings = {
                 "streams",
+                "compaction",
                 "groups",
                 "branches",
                 "problems",

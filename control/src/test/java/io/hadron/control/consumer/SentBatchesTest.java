@@ -8,6 +8,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchThinner;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
@@ -123,5 +124,17 @@ class SentBatchesTest {
         SentBatches old = new SentBatches(false);
         old.next(List.of(batch(200, Compression.NONE)), 200, 202);
         assertThat(old.isAside(List.of(batch(0, Compression.NONE)), 1)).isFalse();
+    }
+
+    @Test
+    void anExcerptOfAThinnedBatchHasTheKeptOffsets() {
+        ByteBuffer thinned =
+                new BatchThinner(new BatchCodec(), 1 << 20)
+                        .thin(
+                                BatchView.of(batch(0, Compression.NONE).payload().bytes(), 0),
+                                record -> record.offset() % 3 == 1);
+        push(200, 202, batch(200, Compression.NONE));
+        assertThat(push(7, 11, new StoredBatch(0, RECORDS - 1, false, 0, new HeapPayload(thinned))))
+                .containsExactly(7L, 10L);
     }
 }

@@ -323,4 +323,27 @@ class HeldBackTest extends ScreeningDriver {
         assertThat(ScreenedRecord.laneOf(ByteBuffer.wrap(new byte[] {'a'})))
                 .isEqualTo(0xaf63dc4c8601ec8cL);
     }
+
+    @Test
+    void aPushBeyondAGapWaitsForItsCommit() {
+        log(machine.lead(++term, 0, 5_000, now));
+        machine.countsTakes(true);
+        machine.compacted(true);
+        step(new ConsumerInput.GroupConfigured(GROUP, 1, ConsumerRig.settings(), 0));
+        step(new ConsumerInput.MemberJoined(GROUP, MEMBER, 1, true));
+        ConsumerStep step =
+                machine.deliver(machine.plan(1, now), OffsetRanges.single(4_000), 4_001, now);
+        EarlyPushes early = new EarlyPushes();
+        assertThat(step.effects().stream().filter(effect -> !early.admits(effect)))
+                .hasAtLeastOneElementOfType(ConsumerEffect.Deliver.class);
+    }
+
+    @Test
+    void replacedOffsetsKeepTheirTypeNumber() {
+        List<ConsumerEntry> entries =
+                List.of(new ConsumerEntry.OffsetsReplaced(GROUP, OffsetRanges.of(3, 5)));
+        byte[] bytes = ConsumerEntryCodec.encode(entries);
+        assertThat(bytes).startsWith(1, 22);
+        assertThat(ConsumerEntryCodec.decode(ByteBuffer.wrap(bytes))).isEqualTo(entries);
+    }
 }

@@ -2,11 +2,14 @@ package io.hadron.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Codec;
 import io.hadron.client.Delivery;
 import io.hadron.client.Outcome;
+import java.lang.reflect.Proxy;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.util.ReflectionUtils;
@@ -75,5 +78,33 @@ class ListenerMethodTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> listener(proxy(false), "inherited"))
                 .withMessageContaining("inherited");
+    }
+
+    static class Prices {
+        Outcome nullable(@Nullable String price) {
+            return price == null ? Outcome.ack() : Outcome.retryLater();
+        }
+
+        void required(String price) {}
+    }
+
+    private static Outcome withoutValue(String name) throws Exception {
+        Delivery tombstone =
+                (Delivery)
+                        Proxy.newProxyInstance(
+                                Delivery.class.getClassLoader(),
+                                new Class<?>[] {Delivery.class},
+                                (self, method, arguments) -> null);
+        return new ListenerMethod(
+                        new Prices(),
+                        Prices.class.getDeclaredMethod(name, String.class),
+                        type -> Codec.text())
+                .handle(tombstone);
+    }
+
+    @Test
+    void onlyANullableParameterTakesATombstone() throws Exception {
+        assertThat(withoutValue("nullable")).isEqualTo(Outcome.ack());
+        assertThatThrownBy(() -> withoutValue("required")).hasMessageContaining("@Nullable");
     }
 }

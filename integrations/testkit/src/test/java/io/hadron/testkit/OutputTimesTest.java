@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
+import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.admin.ChangeSet;
 import java.time.Duration;
@@ -106,5 +107,30 @@ class OutputTimesTest extends LocalTest {
         }
         assertThat(notices)
                 .anyMatch(text -> text.contains("due at once") && text.contains("in seconds"));
+    }
+
+    @Test
+    void anOutputToACompactedStreamNeedsAKeyAndNoDelay() {
+        hadron.applyYaml(
+                "{kind: Stream, metadata: {name: table}, spec: {retention: {compact: true}}}");
+        pipeline(
+                "stages: [{name: a, retry: {maxAttempts: 1}, outputs: [{name: o, stream: table}]}]");
+        work(
+                "a",
+                task ->
+                        StageOutcome.done()
+                                .output(
+                                        "o",
+                                        switch (task.root().valueText()) {
+                                            case null -> Event.tombstone("k");
+                                            case "delayed" ->
+                                                    EVENT.key("k")
+                                                            .deliverAfter(Duration.ofHours(1));
+                                            default -> EVENT;
+                                        }));
+        assertThat(state(publish("k", "keyless"))).isEqualTo("PARKED");
+        assertThat(state(publish("k", "delayed"))).isEqualTo("PARKED");
+        assertThat(state(publish("k", null))).isEqualTo("DONE");
+        assertThat(hadron.outputs("table")).singleElement().matches(Message::isTombstone);
     }
 }

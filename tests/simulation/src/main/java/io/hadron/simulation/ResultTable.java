@@ -27,9 +27,16 @@ final class ResultTable {
             // On a single node both logs are written together, which hides the bug.
             case REPORT_DEAD_LETTERS_EARLY -> options;
             // One node is enough for these, and its runs are shorter.
-            case BACK_OFF_FORGOTTEN, PARKED_COUNT_AS_RUNNING -> options.withNodes(1);
+            case BACK_OFF_FORGOTTEN,
+                    PARKED_COUNT_AS_RUNNING,
+                    THINNING_MOVES_OFFSET,
+                    TOMBSTONE_TIME_IGNORED,
+                    THINNED_IS_GAP ->
+                    options.withNodes(1);
             // A leader must lose a record that it has written.
             case OUTPUT_BEFORE_COMMIT -> options.withNodes(3);
+            // A replica must be away.
+            case TOMBSTONES_BY_TIMER -> options.withNodes(3);
             default -> bug.needsCluster() ? options : options.withNodes(1);
         };
     }

@@ -221,4 +221,17 @@ class PublishTest {
                                 "{\"value\":1,\"timestamp\":\"2020-01-01\"}\n{\"value\":1,\"timestamp\":\"2020-01-02\"}");
         assertThat(reply.notes()).singleElement().asString().contains("deleted soon");
     }
+
+    @Test
+    void aCompactedStreamTellsTombstonesFromEmptyValues() {
+        TestStream stream = TestStream.of("retention: {compact: true}");
+        stream.post("key=a", "").ok();
+        stream.post("key=a&delete=true", "").ok();
+        stream.post("delete=true", "").error(400);
+        for (String wrong : List.of("", "atomic=true", "key=a&after=1m", "key=a&delete=true")) {
+            stream.post(wrong, "x").error(400);
+        }
+        stream.lines("", "{\"key\":\"b\",\"value\":1}\n{\"value\":2}").error(400);
+        assertThat(stream.get("").ok().findValues("value")).hasToString("[\"\", null]");
+    }
 }

@@ -288,4 +288,19 @@ class HttpConnectorsTest {
         await("the output", () -> !tenant.values("out").isEmpty());
         assertThat(tenant.values("out")).containsExactly("*** as text/plain");
     }
+
+    @Test
+    void aWebhookNamesTheKeyOfATombstone() throws Exception {
+        receiver.answers = _ -> answer("200 OK", "");
+        secret("token", "Bearer some-token");
+        connector.publish(Stream.of(Event.tombstone("a b"), Event.record("empty", "")));
+        start("secrets: {authorization: token}", HOOK + "config: {path: events}");
+        connector.awaitLag(0);
+        assertThat(receiver.of(""))
+                .hasSize(2)
+                .filteredOn(request -> request.head().contains("Hadron-Deleted-Key"))
+                .singleElement()
+                .satisfies(request ->
+                        assertThat(request.head()).contains("Hadron-Deleted-Key: a%20b"));
+    }
 }

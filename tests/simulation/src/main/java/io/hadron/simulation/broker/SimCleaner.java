@@ -49,8 +49,11 @@ final class SimCleaner {
                 broker.partitions().consumersOf(group),
                 broker.directory().written(broker.node()));
         if (broker.bug() == PlantedBug.TOMBSTONES_BY_TIMER && partition.isServing()) {
-            for (NodeId node : partition.log().cleaning().others()) {
-                broker.inbox().received(node, group, CompactionSabotage.agreement(partition), null);
+            for (NodeId node : broker.directory().nodes()) {
+                if (!node.equals(broker.node())) {
+                    broker.inbox()
+                            .received(node, group, CompactionSabotage.agreement(partition), null);
+                }
             }
         }
         cleaner.check(partition);

@@ -9,7 +9,10 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
 import io.hadron.client.StartAt;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.RecordBatchLayout;
+import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.GroupRequest;
@@ -333,5 +336,22 @@ class BadInputTest extends BadInputNode {
                         .containsExactly(ErrorCode.STALE_DELIVERY.number());
             }
         }
+    }
+
+    @Test
+    void aCompactedStreamRefusesWhatOlderClientsSend() throws Exception {
+        Streams.apply(
+                client,
+                "{kind: Stream, metadata: {name: table}, spec: {retention: {compact: true}}}");
+        long table = Streams.controlGroup(client, "table", 0);
+        refused(
+                ErrorCode.KEY_REQUIRED,
+                table,
+                Wire.bytes(BatchBuilder.single(0, null, new byte[1], List.of())));
+        var delay = new RecordHeader(ReservedHeaders.DELIVER_AT, new byte[] {'1'});
+        refused(
+                ErrorCode.INVALID_BATCH,
+                table,
+                Wire.bytes(BatchBuilder.single(0, new byte[1], null, List.of(delay))));
     }
 }
