@@ -63,8 +63,11 @@ class ExactlyOnceTest {
                     producer.abortTransaction();
                 }
                 assertThat(consumer.committed(Set.of(input)))
-                        .containsEntry(input, new OffsetAndMetadata(offset / 2 * 2));
+                        .containsEntry(input, new OffsetAndMetadata(offset / 2 * 2L));
             }
+            assertThat(new RawProducer(() -> node.raw(1), id, 2).describe().producerEpoch())
+                    .as("the client has chosen transaction version 2")
+                    .isGreaterThanOrEqualTo((short) 6);
             consumer.assign(List.of(output));
             List<String> values = new ArrayList<>();
             TestCluster.until(() -> {

@@ -36,8 +36,8 @@ class TransactionFailOverTest {
             expected.addAll(write(writer, topic, writer.id));
         }
 
-        Integer gone = writers.getFirst().coordinator();
-        up.remove(gone);
+        int gone = writers.getFirst().coordinator();
+        up.removeIf(node -> node == gone);
         cluster.stop(gone);
         try {
             for (RawProducer lost : Stream.concat(writers.stream(), empty.stream()).toList()) {

@@ -43,7 +43,10 @@ public record KafkaDoor(Broker broker) {
                             broker.bug(),
                             request,
                             Objects.requireNonNull(broker.partitions().partition(controller)));
-            desk.kafka().request(passed, Reply.of(answer::accept, _ -> answer.accept(null)));
+            desk.kafka()
+                    .request(
+                            passed,
+                            Reply.of(outcome -> answer.accept(outcome), _ -> answer.accept(null)));
         });
     }
 
