@@ -59,7 +59,7 @@ public final class KeyMap {
     }
 
     private int find(long high, long low) {
-        for (int slot = (int) ((high >>> 32) * slots >>> 32);
+        for (int slot = (int) (((high >>> 32) * slots) >>> 32);
                 ;
                 slot = slot + 1 == slots ? 0 : slot + 1) {
             int at = slot * SLOT_BYTES;

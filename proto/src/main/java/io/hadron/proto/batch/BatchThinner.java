@@ -58,7 +58,7 @@ public final class BatchThinner {
                 records.put(reader.recordBytes());
             }
         }
-        ByteBuffer packed = compress(Objects.requireNonNull(batch.compression()), records.flip());
+        ByteBuffer packed = compress(Objects.requireNonNull(batch.compression()), records.array());
         ByteBuffer thinned = copy(batch, batch.attributes(), count, packed, batch.producer());
         codec.trim();
         return thinned;
@@ -106,11 +106,12 @@ public final class BatchThinner {
         return copy;
     }
 
-    private ByteBuffer compress(Compression compression, ByteBuffer records) {
+    private ByteBuffer compress(Compression compression, byte[] records) {
         return switch (compression) {
-            case NONE -> records;
-            case LZ4, ZSTD -> codec.compress(compression, records, 0, records.limit());
-            case GZIP, SNAPPY -> throughStream(compression, records.array());
+            case NONE -> ByteBuffer.wrap(records);
+            case LZ4, ZSTD ->
+                    codec.compress(compression, ByteBuffer.wrap(records), 0, records.length);
+            case GZIP, SNAPPY -> throughStream(compression, records);
         };
     }
 

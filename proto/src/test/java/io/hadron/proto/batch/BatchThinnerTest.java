@@ -1,13 +1,16 @@
 package io.hadron.proto.batch;
 
-import static org.apache.kafka.common.compress.Compression.of;
+import static org.apache.kafka.common.compress.Compression.gzip;
+import static org.apache.kafka.common.compress.Compression.lz4;
+import static org.apache.kafka.common.compress.Compression.none;
+import static org.apache.kafka.common.compress.Compression.snappy;
+import static org.apache.kafka.common.compress.Compression.zstd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -29,9 +32,15 @@ class BatchThinnerTest {
     private static ByteBuffer batch(Compression compression) {
         SimpleRecord[] records = new SimpleRecord[10];
         Arrays.setAll(records, i -> new SimpleRecord(i, new byte[1], new byte[] {(byte) i}));
-        return MemoryRecords.withRecords(
-                        100, of(compression.name().toLowerCase(Locale.ROOT)).build(), records)
-                .buffer();
+        var builder =
+                switch (compression) {
+                    case NONE -> none();
+                    case GZIP -> gzip();
+                    case SNAPPY -> snappy();
+                    case LZ4 -> lz4();
+                    case ZSTD -> zstd();
+                };
+        return MemoryRecords.withRecords(100, builder.build(), records).buffer();
     }
 
     private BatchView onlyValidInALog(ByteBuffer batch) {
