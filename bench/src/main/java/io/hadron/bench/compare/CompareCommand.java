@@ -63,6 +63,17 @@ public final class CompareCommand implements Callable<Integer> {
             description = "With --client kafka: runs before the measured ones (${DEFAULT-VALUE}).")
     int warmRounds = 2;
 
+    @Option(
+            names = "--records",
+            description =
+                    "With --client kafka: records of a produce load; consume reads twice as many (1000000; quick: 400000).")
+    int records;
+
+    @Option(
+            names = "--seconds",
+            description = "With --client kafka: length of the other loads (20; quick: 5).")
+    int seconds;
+
     @Option(names = "--quick", description = "Use smaller loads, and 3 runs of each instead of 5.")
     boolean quick;
 
@@ -174,12 +185,16 @@ public final class CompareCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--client kafka does not go with --nodes 3, --skip, --report or --loads");
         }
-        if (warmRounds < 0) {
-            throw new ParameterException(spec.commandLine(), "--warm-rounds must be at least 0");
+        if (warmRounds < 0 || records < 0 || records > 100_000_000 || seconds < 0 || seconds > 60) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--warm-rounds must be at least 0, --records 1 to 100000000, and --seconds 1 to 60");
         }
-        List<Step> steps =
-                new KafkaClientSteps(quick)
-                        .all().stream().filter(step -> wanted(step.id())).toList();
+        var sizes =
+                new KafkaClientSteps(
+                        records > 0 ? records : quick ? 400_000 : 1_000_000,
+                        seconds > 0 ? seconds : quick ? 5 : 20);
+        List<Step> steps = sizes.all().stream().filter(step -> wanted(step.id())).toList();
         if (steps.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),

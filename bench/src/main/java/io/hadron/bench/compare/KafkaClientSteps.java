@@ -6,21 +6,13 @@ import java.util.List;
  * The loads of {@code compare --client kafka}. A step with a bar for CPU time also runs on the
  * native path.
  */
-record KafkaClientSteps(boolean quick) {
+record KafkaClientSteps(int records, int seconds) {
     private static final Bar NEAR_NATIVE = new Bar.ValueAtMost(1.15);
     private static final int RATE = 5_000;
 
     /** The latency comes last, when the transactions have warmed up the path of small requests. */
     List<Step> all() {
         return List.of(produce("64KiB"), produce("512KiB"), consume(), transactions(), latency());
-    }
-
-    private int records() {
-        return quick ? 400_000 : 1_000_000;
-    }
-
-    private int seconds() {
-        return quick ? 5 : 20;
     }
 
     private Step produce(String batch) {
@@ -39,27 +31,27 @@ record KafkaClientSteps(boolean quick) {
     }
 
     private Step consume() {
-        int records = 2 * records();
+        int count = 2 * records;
         return step(
                         "consume",
                         Metric.MIB_PER_SECOND,
                         new Bar.RatioAtLeast(0.9),
-                        List.of("produce", "--records", Integer.toString(records)),
-                        "consume --ack batch --records " + records + " --warmup " + records)
+                        List.of("produce", "--records", Integer.toString(count)),
+                        "consume --ack batch --records " + count + " --warmup " + count)
                 .withCpu(NEAR_NATIVE);
     }
 
     private Step transactions() {
-        int records = 4_000 * seconds();
+        int count = 4_000 * seconds;
         return step(
                 "tx-move-32",
                 Metric.RECORDS_PER_SECOND,
                 new Bar.RatioAtLeast(2),
                 List.of(),
                 "transact --clients 32 --records "
-                        + records
+                        + count
                         + " --warmup "
-                        + records
+                        + count
                         + " --time-limit "
                         + seconds()
                         + "s");
