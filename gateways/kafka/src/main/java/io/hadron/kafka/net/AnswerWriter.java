@@ -38,9 +38,7 @@ final class AnswerWriter implements Writable {
             IntFunction<ByteBuf> allocator) {
         ResponseHeader header = request.toResponseHeader();
         var cache = new ObjectSerializationCache();
-        int size =
-                header.data().size(cache, header.headerVersion())
-                        + body.size(cache, request.apiVersion());
+        int size = header.data().size(cache, header.headerVersion()) + sizeOf(body, cache, request);
         int copied = size;
         for (Payload payload : payloads) {
             copied -= payload.size() < COPY_BYTES ? 0 : payload.size();
@@ -54,6 +52,20 @@ final class AnswerWriter implements Writable {
             return writer.parts();
         } finally {
             writer.out.release();
+        }
+    }
+
+    private static int sizeOf(
+            ApiMessage body, ObjectSerializationCache cache, RequestHeader request) {
+        try {
+            return body.size(cache, request.apiVersion());
+        } catch (RuntimeException e) {
+            // An error message may quote a name of the largest size. The failure has no own type.
+            if (String.valueOf(e.getMessage()).contains("is too long")) {
+                throw new RefusedFrame(
+                        "the answer to " + request.apiKey().name + " has a text above 32 KiB");
+            }
+            throw e;
         }
     }
 

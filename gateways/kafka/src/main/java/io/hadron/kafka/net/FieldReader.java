@@ -1,6 +1,7 @@
 package io.hadron.kafka.net;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -103,6 +104,18 @@ final class FieldReader extends ByteBufferAccessor {
     public byte[] readArray(int length) {
         charge(Math.min(length, super.remaining()));
         return super.readArray(length);
+    }
+
+    /**
+     * Each invalid byte grows to three. A stored name that fits no answer would break all lists.
+     */
+    @Override
+    public String readString(int length) {
+        String text = super.readString(length);
+        if (length > Short.MAX_VALUE / 3 && text.getBytes(StandardCharsets.UTF_8).length > length) {
+            throw new RefusedFrame("a text of " + length + " bytes is not UTF-8");
+        }
+        return text;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.hadron.kafka.net;
 
 import io.hadron.server.metrics.BrokerMetrics;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -25,8 +26,17 @@ final class RequestMeters {
         counter(key, response == null ? Errors.NONE : errorOf(response)).increment();
     }
 
+    static Set<Errors> errorsIn(AbstractResponse response) {
+        try {
+            return response.errorCounts().keySet();
+        } catch (IllegalStateException _) {
+            // The library cannot count some answers that name a resource twice.
+            return Set.of(Errors.INVALID_REQUEST);
+        }
+    }
+
     private static Errors errorOf(AbstractResponse response) {
-        for (Errors error : response.errorCounts().keySet()) {
+        for (Errors error : errorsIn(response)) {
             if (error != Errors.NONE) {
                 return error;
             }
