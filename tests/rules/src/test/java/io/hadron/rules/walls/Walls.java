@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The rules. A rule without classes to look at passes: packages appear as the broker grows. */
 final class Walls {
@@ -54,156 +53,6 @@ final class Walls {
     private static final List<String> CONTROLLERS =
             List.of("partition", "consumer", "transaction", "pipeline", "cluster");
 
-    /** Which packages of Hadron each root package may see besides itself. */
-    private static final Map<String, List<String>> MODULES =
-            new TreeMap<>(
-                    Map.ofEntries(
-                            Map.entry("proto", List.of()),
-                            Map.entry("core", List.of()),
-                            Map.entry("fixtures", List.of("launch", "proto")),
-                            Map.entry("launch", List.of()),
-                            Map.entry("history", List.of()),
-                            Map.entry("ddl", List.of("core")),
-                            Map.entry("storage", List.of("core")),
-                            Map.entry("raft", List.of("core", "proto", "storage")),
-                            Map.entry("control", List.of("core", "proto", "storage")),
-                            Map.entry(
-                                    "server",
-                                    List.of(
-                                            "control", "core", "ddl", "launch", "proto", "raft",
-                                            "storage")),
-                            Map.entry("client", List.of("proto")),
-                            Map.entry(
-                                    "testkit",
-                                    List.of(
-                                            "client", "control", "core", "proto", "raft", "server",
-                                            "storage")),
-                            Map.entry("spring", List.of("client", "proto")),
-                            // Of the server, it calls the certificate authority and the log queue.
-                            Map.entry(
-                                    "cli",
-                                    List.of(
-                                            "client",
-                                            "core",
-                                            "ddl",
-                                            "launch",
-                                            "operations",
-                                            "outbox",
-                                            "proto",
-                                            "server.certs",
-                                            "server.logging",
-                                            "plugin",
-                                            "worker")),
-                            Map.entry("plugin", List.of("client")),
-                            // No module of a node sees it, so nodes never run the code of users.
-                            Map.entry(
-                                    "worker",
-                                    List.of(
-                                            "client",
-                                            "core",
-                                            "ddl",
-                                            "operations",
-                                            "outbox",
-                                            "plugin",
-                                            "proto")),
-                            Map.entry("operations", List.of("client", "core", "ddl", "proto")),
-                            // It reaches data only through the client, so that it cannot skip a
-                            // check of rights.
-                            Map.entry(
-                                    "gateway",
-                                    List.of(
-                                            "client",
-                                            "core",
-                                            "ddl",
-                                            "operations",
-                                            "proto",
-                                            "server.config",
-                                            "server.gateway")),
-                            Map.entry("outbox", List.of("client", "core", "ddl", "proto")),
-                            Map.entry(
-                                    "simulation",
-                                    List.of("control", "core", "history", "proto", "storage")),
-                            Map.entry(
-                                    "bench",
-                                    List.of(
-                                            "client",
-                                            "control.session",
-                                            "core",
-                                            "ddl",
-                                            "launch",
-                                            "plugin",
-                                            "proto",
-                                            "server.api.access",
-                                            "storage")),
-                            // Nodes are processes to it: it calls the server only for keys.
-                            Map.entry(
-                                    "harness",
-                                    List.of(
-                                            "client",
-                                            "core",
-                                            "fixtures",
-                                            "history",
-                                            "launch",
-                                            "operations",
-                                            "plugin",
-                                            "proto",
-                                            "server",
-                                            "simulation",
-                                            "storage"))));
-
-    /** Modules whose root package holds only the interface to the packages below it. */
-    private static final List<String> PORTS = List.of("raft", "storage");
-
-    /** Which packages may see a library. */
-    private static final Map<String, List<String>> LIBRARIES =
-            new TreeMap<>(
-                    Map.ofEntries(
-                            Map.entry("org.postgresql..", List.of("io.hadron.outbox")),
-                            Map.entry("org.rocksdb..", List.of("io.hadron.storage.rocksdb..")),
-                            Map.entry("org.apache.ratis..", List.of("io.hadron.raft..")),
-                            Map.entry(
-                                    "io.netty..",
-                                    List.of(
-                                            "io.hadron.server.network..",
-                                            "io.hadron.server.peer..",
-                                            "io.hadron.server.admin..",
-                                            "io.hadron.server.tls..",
-                                            "io.hadron.server.nodekey",
-                                            "io.hadron.worker.http",
-                                            "io.hadron.client.internal..")),
-                            Map.entry("com.nimbusds..", List.of("io.hadron.server.oidc")),
-                            Map.entry(
-                                    "org.bouncycastle..",
-                                    List.of(
-                                            "io.hadron.server.auth..",
-                                            "io.hadron.server.certs",
-                                            "io.hadron.server.nodekey")),
-                            Map.entry("org.snakeyaml..", List.of("io.hadron.ddl..")),
-                            Map.entry("com.github.luben..", List.of("io.hadron.proto..")),
-                            Map.entry("net.jpountz..", List.of("io.hadron.proto..")),
-                            Map.entry("org.xerial..", List.of("io.hadron.proto..")),
-                            Map.entry(
-                                    "io.micrometer..",
-                                    List.of(
-                                            "io.hadron.server..",
-                                            "io.hadron.client.observe",
-                                            "io.hadron.spring")),
-                            Map.entry(
-                                    "io.opentelemetry..",
-                                    List.of("io.hadron.client.observe", "io.hadron.spring")),
-                            Map.entry(
-                                    "com.fasterxml..",
-                                    List.of(
-                                            "io.hadron.cli..",
-                                            "io.hadron.gateway..",
-                                            "io.hadron.operations..",
-                                            "io.hadron.worker..",
-                                            "io.hadron.bench..")),
-                            Map.entry("org.openjdk.jmh..", List.of("io.hadron.bench..")),
-                            Map.entry(
-                                    "org.testcontainers..",
-                                    List.of("io.hadron.harness.cluster.."))));
-
     private Walls() {}
 
     /** Every rule by a name that says what it forbids or demands. */
@@ -214,14 +63,15 @@ final class Walls {
         rules.put("controllers do not see each other", controllersAreApart());
         rules.put("drivers live on their ports", driversLiveOnPorts());
         rules.put("frames stay in the native protocol", framesStayInTheirProtocol());
-        MODULES.forEach(
+        Sights.MODULES.forEach(
                 (module, seen) -> rules.put(module + " sees only its own", module(module, seen)));
-        MODULES.keySet()
+        Sights.MODULES
+                .keySet()
                 .forEach(
                         module -> rules.put(module + " has no cycles", packagesAreLayered(module)));
-        PORTS.forEach(
+        Sights.PORTS.forEach(
                 module -> rules.put(module + " hides what is below it", portsSeeNothing(module)));
-        LIBRARIES.forEach(
+        Sights.LIBRARIES.forEach(
                 (library, users) -> rules.put(library + " stays inside", library(library, users)));
         rules.put("one class makes a node's sockets", oneClassMakesSockets());
         rules.put("operations stay off their host", operationsStayOffTheirHost());
@@ -335,7 +185,8 @@ final class Walls {
     static ArchRule oneClassMakesSockets() {
         return classes()
                 .that()
-                .resideInAnyPackage("io.hadron.server..", "io.hadron.control..")
+                .resideInAnyPackage(
+                        "io.hadron.server..", "io.hadron.control..", "io.hadron.kafka..")
                 .and()
                 .doNotHaveFullyQualifiedName("io.hadron.server.network.NodePorts")
                 // It dials issuers, not nodes, and trusts only what their documents say.

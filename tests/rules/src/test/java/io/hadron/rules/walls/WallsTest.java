@@ -33,6 +33,7 @@ class WallsTest {
                     "control",
                     "raft",
                     "server",
+                    "kafka",
                     "client",
                     "operations",
                     "cli",
