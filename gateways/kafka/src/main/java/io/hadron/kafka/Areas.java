@@ -6,7 +6,7 @@ import io.hadron.kafka.records.RecordsArea;
 import io.hadron.kafka.share.ShareArea;
 import io.hadron.kafka.topic.TopicArea;
 import io.hadron.kafka.transaction.TransactionArea;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -29,8 +29,7 @@ public final class KafkaListener implements KafkaGateway {
     public static final class Provider implements KafkaGateway.Factory {
         @Override
         public KafkaGateway start(KafkaHost host) {
-            KafkaListener listener =
-                    new KafkaListener(host, Areas.of((io.hadron.server.gateway.KafkaHost) host));
+            KafkaListener listener = new KafkaListener(host, Areas.of(host));
             try {
                 listener.begin();
             } catch (RuntimeException e) {

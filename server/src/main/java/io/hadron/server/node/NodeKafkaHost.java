@@ -6,7 +6,7 @@ import io.hadron.core.model.NodeId;
 import io.hadron.server.api.Api;
 import io.hadron.server.api.ServingWatch;
 import io.hadron.server.config.ServerConfig;
-import io.hadron.server.gateway.KafkaHost;
+import io.hadron.server.kafka.KafkaHost;
 import io.hadron.server.metrics.BrokerMetrics;
 import java.util.UUID;
 
