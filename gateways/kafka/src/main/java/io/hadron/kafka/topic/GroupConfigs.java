@@ -59,6 +59,7 @@ public record GroupConfigs(Map<String, String> stored) {
         SortedMap<String, String> values = KEYS.defaults();
         values.put(ATTEMPTS, Integer.toString(DeliveryPolicy.DEFAULT.maxDeliveries()));
         values.put(IN_FLIGHT, Integer.toString(DeliveryPolicy.DEFAULT.maxInFlight()));
+        values.put("consumer.heartbeat.interval.ms", "1000");
         values.put("share.isolation.level", "read_committed");
         return values;
     }

@@ -109,6 +109,13 @@ final class TopicChanges {
         catalog.catchUpOnce();
         MetadataView view = catalog.view();
         List<DeleteTopicState> topics = exchange.request().topics();
+        if (topics.size() > TopicCreation.MAX_TOPICS) {
+            // Even a refusal lists each topic, and those without a name share one slot of a hash
+            // table.
+            exchange.closeConnection(
+                    "a request may delete " + TopicCreation.MAX_TOPICS + " topics");
+            return;
+        }
         Set<Object> repeated = Refusals.repeated(topics, topic -> identity(view, topic));
         Map<DeleteTopicState, ObjectEdit> edits = new LinkedHashMap<>();
         for (DeleteTopicState topic : topics) {

@@ -99,7 +99,7 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
     /** Applies a request. Key compaction stays unless the request names its configs. */
     TopicConfigs changed(ConfigChange change, long largestRecord) {
         SortedMap<String, String> before = explicit();
-        SortedMap<String, String> next = change.applyTo(before, KEYS);
+        Map<String, String> next = change.applyTo(before, KEYS);
         if (change.replaces() && spec.retention().compact()) {
             before.keySet().retainAll(List.of(POLICY, LAG, TOMBSTONES));
             before.forEach(next::putIfAbsent);
