@@ -52,8 +52,9 @@ class KafkaNamesTest {
             texts = texts.stream().flatMap(text -> parts.stream().map(text::concat)).toList();
         }
         for (String text : texts) {
-            if (KafkaNames.stream(text) instanceof QualifiedName stream) {
-                assertThat(KafkaNames.topic(stream)).isEqualTo(text);
+            QualifiedName named = KafkaNames.stream(text);
+            if (named != null) {
+                assertThat(KafkaNames.topic(named)).isEqualTo(text);
             }
             if (Names.streamProblem(text) == null) {
                 for (String namespace : List.of("default", "a")) {

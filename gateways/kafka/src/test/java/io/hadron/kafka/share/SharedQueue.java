@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.client.Event;
 import io.hadron.kafka.fixture.TestCluster;
 import io.hadron.kafka.topic.AdminCalls;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +77,10 @@ record SharedQueue(TestCluster cluster, String topic, String group) {
     /** Waits for the next records. */
     static List<ConsumerRecord<String, String>> poll(KafkaShareConsumer<String, String> member) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
-        member.poll(TestCluster.PATIENCE).forEach(records::add);
-        assertThat(records).isNotEmpty();
+        TestCluster.until(() -> {
+            member.poll(Duration.ofMillis(200)).forEach(records::add);
+            return !records.isEmpty();
+        });
         return records;
     }
 

@@ -89,7 +89,8 @@ class TopicRightsTest {
     private void awaitAudit(String method, String detail) {
         try (var audit = node.hadron().reader("_hadron/audit").open()) {
             until(() -> {
-                while (audit.poll(Duration.ofMillis(50)) instanceof Message line) {
+                Message line;
+                while ((line = audit.poll(Duration.ofMillis(50))) != null) {
                     if (Stream.of(method, detail, "token:" + name)
                             .allMatch(String.valueOf(line.valueText())::contains)) {
                         return true;
