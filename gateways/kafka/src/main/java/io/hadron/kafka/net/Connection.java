@@ -128,7 +128,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Link {
                 reader.shrink();
                 return false;
             }
-            if (route == null || !(reader.read() instanceof ByteBuf frame)) {
+            ByteBuf frame = route == null ? null : reader.read();
+            if (route == null || frame == null) {
                 deadlines.awaitFrame(reader.length());
                 break;
             }

@@ -39,8 +39,10 @@ final class FrameRules {
         if (length >= PREFIX_BYTES - Integer.BYTES && length <= produceBytes) {
             return;
         }
+        byte[] first = new byte[Integer.BYTES];
+        prefix.get(0, first);
         throw new RefusedFrame(
-                FirstBytes.of(prefix.array()) == FirstBytes.HTTP
+                FirstBytes.of(first) == FirstBytes.HTTP
                         ? "the client speaks HTTP, which the admin port serves"
                         : "a frame of "
                                 + length

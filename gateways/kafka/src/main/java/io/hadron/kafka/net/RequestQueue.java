@@ -81,7 +81,11 @@ final class RequestQueue {
     /** Sends the answers that are due, with one flush. */
     void sendAnswers() {
         boolean wrote = false;
-        while (!open.isEmpty() && open.element().end() instanceof OpenExchange.End end) {
+        while (!open.isEmpty()) {
+            OpenExchange.End end = open.element().end();
+            if (end == null) {
+                break;
+            }
             OpenExchange<?> exchange = open.remove();
             try {
                 client.shared.meters.count(exchange.key(), end.response());

@@ -134,7 +134,8 @@ class LoginTest {
         assertThat(client.isClosedByNode()).isTrue();
         try (Reader audit = node.hadron().reader("_hadron/audit").open()) {
             TestCluster.until(() -> {
-                while (audit.poll(Duration.ofMillis(50)) instanceof Message line) {
+                Message line;
+                while ((line = audit.poll(Duration.ofMillis(50))) != null) {
                     String text = String.valueOf(line.valueText());
                     if (text.contains("KAFKA_LOGIN") && text.contains("token:" + name)) {
                         return true;
