@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TransactionsTest {
+class TransactionRequestsTest {
     private final TestCluster node = TestCluster.single();
     private final String topic = node.newTopic(1);
     private final String id = TestCluster.unique("sink");
