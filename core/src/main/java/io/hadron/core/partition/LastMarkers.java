@@ -5,6 +5,7 @@ import io.hadron.core.model.KafkaMarker;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
@@ -25,7 +26,7 @@ public final class LastMarkers {
     private final StateTable stored;
 
     /** By producer id, oldest first. */
-    private final LinkedHashMap<Long, Row> rows = new LinkedHashMap<>();
+    private final SequencedMap<Long, Row> rows = new LinkedHashMap<>();
 
     private final Set<Long> unstored = new TreeSet<>();
 
