@@ -140,7 +140,7 @@ public enum PlantedBug {
     /** The first record of a thinned batch gets the batch's base offset. */
     THINNING_MOVES_OFFSET("L1"),
     /** Tombstones go after their time, also if a replica is away. */
-    TOMBSTONES_BY_TIMER("L2"),
+    TOMBSTONES_BY_TIMER("L2 L3"),
     /** Tombstones go as soon as all replicas have applied them. */
     TOMBSTONE_TIME_IGNORED("L3"),
     /** A group takes a thinned batch for a gap. */
