@@ -54,10 +54,8 @@ class ThinnedLogTest extends OnePartition {
     private static ByteBuffer batch(long base, String keys) {
         try (BatchCodec codec = new BatchCodec()) {
             BatchBuilder builder = new BatchBuilder(codec).begin(ByteBuffer.allocate(1 << 17));
-            for (char key : keys.toCharArray()) {
-                assertThat(
-                                builder.tryAppend(
-                                        1_000, new byte[] {(byte) key}, new byte[40], List.of()))
+            for (byte key : keys.getBytes(StandardCharsets.US_ASCII)) {
+                assertThat(builder.tryAppend(1_000, new byte[] {key}, new byte[40], List.of()))
                         .isTrue();
             }
             ByteBuffer built = builder.build(ProducerStamp.NONE, Compression.LZ4);

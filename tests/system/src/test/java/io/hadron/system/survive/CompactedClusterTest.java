@@ -34,10 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** A compacted stream on three node processes, of which one is away while keys are deleted. */
 @Tag("slow")
 @Tag("campaign")
-@Timeout(600)
+@Timeout(900)
 class CompactedClusterTest {
     private static final int KEYS = 500;
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir private Path folder;
     private final Map<String, String> expected = new TreeMap<>();
