@@ -298,9 +298,8 @@ class HttpConnectorsTest {
         connector.awaitLag(0);
         assertThat(receiver.of(""))
                 .hasSize(2)
-                .filteredOn(request -> request.head().contains("Hadron-Deleted-Key"))
-                .singleElement()
-                .satisfies(request ->
-                        assertThat(request.head()).contains("Hadron-Deleted-Key: a%20b"));
+                .flatMap(request -> request.head())
+                .filteredOn(line -> line.startsWith("Hadron-Deleted-Key"))
+                .containsExactly("Hadron-Deleted-Key: a%20b");
     }
 }
