@@ -5,6 +5,7 @@ import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.partition.Intent;
+import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import java.util.SortedMap;
@@ -17,7 +18,8 @@ public record KafkaOffsets(StreamController partition) {
 
     /** The first offset that can be read. */
     public long start() {
-        return Math.max(partition.log().lowMark(), partition.intents().floor());
+        IntentTable intents = partition.intents();
+        return Math.max(partition.log().lowMark(), Math.max(intents.floor(), intents.kafkaStart()));
     }
 
     /** The committed end without trailing term starts, so that a fail-over makes no lag. */

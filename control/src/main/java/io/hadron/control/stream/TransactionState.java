@@ -189,6 +189,8 @@ public final class TransactionState {
             uncommitted.add(effect(offset, KafkaMarker.decode(value), () -> {}));
         } else if ((value = ControlBatch.valueOf(batch, ControlBatch.KAFKA_ROWS)) != null) {
             uncommitted.add(effect(offset, RowCodec.decode(value), () -> {}));
+        } else if ((value = ControlBatch.valueOf(batch, ControlBatch.KAFKA_START)) != null) {
+            uncommitted.add(startEffect(offset, value.getLong()));
         }
     }
 
@@ -235,6 +237,17 @@ public final class TransactionState {
         ByteBuffer batch =
                 ControlBatch.of(ControlBatch.KAFKA_ROWS, RowCodec.encode(changes), nowMs);
         uncommitted.add(effect(log.appendControl(batch), changes, committed));
+    }
+
+    /** Appends the first offset for Kafka's consumers as the leader. */
+    void appendKafkaStart(long start) {
+        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(start).array();
+        ByteBuffer batch = ControlBatch.of(ControlBatch.KAFKA_START, value, clock.wallMs());
+        uncommitted.add(startEffect(log.appendControl(batch), start));
+    }
+
+    private Uncommitted startEffect(long offset, long start) {
+        return new Uncommitted(offset, () -> intents.startMarked(offset, start));
     }
 
     private Uncommitted effect(long offset, RowChanges changes, Runnable then) {

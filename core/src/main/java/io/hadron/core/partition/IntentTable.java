@@ -26,6 +26,9 @@ public final class IntentTable {
     /** The key of {@link #floor()} in the table of open intents. */
     private static final long FLOOR = -1;
 
+    /** The key of {@link #kafkaStart()} in the same table. */
+    private static final long KAFKA_START = -2;
+
     private final StateTable stored;
     private final PagedBits dropped;
     private final PagedBits markers;
@@ -39,6 +42,8 @@ public final class IntentTable {
     private long storedEnd;
     private long floor;
     private boolean floorChanged;
+    private long kafkaStart;
+    private boolean kafkaStartChanged;
 
     /** Creates a table whose stored state covers the log below {@code storedEnd}. */
     public IntentTable(StateTable stored, PagedBits dropped, PagedBits markers, long storedEnd) {
@@ -53,6 +58,8 @@ public final class IntentTable {
         ByteBuffer bytes = ByteBuffer.wrap(value);
         if (key == FLOOR) {
             floor = bytes.getLong();
+        } else if (key == KAFKA_START) {
+            kafkaStart = bytes.getLong();
         } else {
             appended(
                     new Intent(
@@ -101,6 +108,18 @@ public final class IntentTable {
             }
         }
         return decided;
+    }
+
+    /** Applies the committed control batch at this offset, which raises {@link #kafkaStart()}. */
+    public void startMarked(long offset, long start) {
+        markers.add(offset, offset + 1);
+        kafkaStart = Math.max(kafkaStart, start);
+        kafkaStartChanged = true;
+    }
+
+    /** Kafka's consumers must not begin below this offset, which may lie inside a batch. */
+    public long kafkaStart() {
+        return kafkaStart;
     }
 
     private void end(long from, boolean drop, List<Intent> decided) {
@@ -157,6 +176,10 @@ public final class IntentTable {
         if (floorChanged) {
             floorChanged = false;
             stored.put(FLOOR, ByteBuffer.allocate(Long.BYTES).putLong(floor).array());
+        }
+        if (kafkaStartChanged) {
+            kafkaStartChanged = false;
+            stored.put(KAFKA_START, ByteBuffer.allocate(Long.BYTES).putLong(kafkaStart).array());
         }
         dropped.store();
         markers.store();

@@ -31,6 +31,9 @@ public final class ControlBatch {
     /** The type of a transaction controller's rows for Kafka's transactional ids. */
     public static final short KAFKA_ROWS = 105;
 
+    /** The type of the first offset for Kafka's consumers. Its value is the offset as an int64. */
+    public static final short KAFKA_START = 106;
+
     private static final short VERSION = 0;
     private static final int KEY_BYTES = 4;
 

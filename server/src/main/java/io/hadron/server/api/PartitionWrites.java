@@ -4,6 +4,7 @@ import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.BatchRecords;
+import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
@@ -164,12 +165,12 @@ public final class PartitionWrites {
             }
             node.traffic.produced(
                     batch.count(), batch.sizeBytes(), System.nanoTime() - receivedNanos);
-            reply.answer(new Written.Stored(baseOffset, partition.log().lowMark()));
+            reply.answer(new Written.Stored(baseOffset, new KafkaOffsets(partition).start()));
         }
 
         @Override
         public void refused(AppendRefusal reason, Failure failure) {
-            reply.answer(new Written.Refused(reason, failure, partition.log().lowMark()));
+            reply.answer(new Written.Refused(reason, failure, new KafkaOffsets(partition).start()));
         }
 
         @Override

@@ -8,10 +8,8 @@ import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.KafkaErrors;
 import io.hadron.kafka.records.Targets.Target;
 import io.hadron.kafka.topic.Topics;
-import io.hadron.proto.wire.TrimRequest;
-import io.hadron.proto.wire.TrimResponse;
 import io.hadron.server.api.AdminOperations;
-import io.hadron.server.api.Input;
+import io.hadron.server.api.ExactTrims;
 import io.hadron.server.api.access.Right;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -27,8 +25,8 @@ import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.common.requests.DeleteRecordsResponse;
 
 /**
- * One DeleteRecords request, on a virtual thread. Only whole batches are deleted, and none from an
- * open transaction on, so the low watermark of the answer can be below the requested offset.
+ * One DeleteRecords request, on a virtual thread. No record is deleted from an open transaction on,
+ * so the low watermark of the answer can be below the requested offset.
  */
 record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
     private static final long PATIENCE_SECONDS = 30;
@@ -80,11 +78,8 @@ record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
         if (before <= start) {
             return start; // Kafka Streams asks at every commit, which would fill the audit trail
         }
-        TrimRequest trim =
-                TrimRequest.newBuilder().setGroup(target.group()).setBefore(before).build();
-        TrimResponse trimmed =
-                await(reply -> exchange.door().call(AdminOperations.TRIM, Input.of(trim), reply));
-        return trimmed.getLowMark();
+        ExactTrims trims = new ExactTrims(exchange.door());
+        return DeleteRecords.<Long>await(reply -> trims.before(target.group(), before, reply));
     }
 
     private long ask(Target target, OffsetQuestion question) throws InterruptedException {

@@ -55,13 +55,13 @@ class OffsetsTest {
     }
 
     @Test
-    void wholeBatchesAreDeleted() {
+    void aDeletionOfWholeBatchesTakesNoOffset() {
         topic.append(0, batchOf("a", "b"));
         topic.append(0, batchOf("c", "d"));
 
         assertError(topic.deleteBefore(6).errorCode(), Errors.OFFSET_OUT_OF_RANGE);
         assertError(topic.deleteBefore(-2).errorCode(), Errors.OFFSET_OUT_OF_RANGE);
-        assertThat(topic.deleteBefore(4).lowWatermark()).isEqualTo(3);
+        assertThat(topic.deleteBefore(3).lowWatermark()).isEqualTo(3);
         assertThat(topic.deleteBefore(1).lowWatermark()).isEqualTo(3);
         assertError(topic.fetch(2).errorCode(), Errors.OFFSET_OUT_OF_RANGE);
         assertThat(topic.list(EARLIEST).offset()).isEqualTo(3);
@@ -70,6 +70,22 @@ class OffsetsTest {
         try (RawTopic compacted = RawTopic.create(cluster, "retention: {compact: true}")) {
             assertError(compacted.deleteBefore(0).errorCode(), Errors.POLICY_VIOLATION);
         }
+    }
+
+    @Test
+    void aDeletionMayEndInsideABatch() {
+        topic.append(0, stamped(900, 200, 300));
+
+        assertThat(topic.deleteBefore(2).lowWatermark()).isEqualTo(2);
+        assertThat(topic.deleteBefore(2).lowWatermark()).isEqualTo(2);
+        assertError(topic.fetch(1).errorCode(), Errors.OFFSET_OUT_OF_RANGE);
+        assertThat(Batches.next(topic.fetch(2))).isEqualTo(topic.list(LATEST).offset());
+        assertThat(found(EARLIEST)).containsExactly(2L, -1L);
+        assertThat(found(0)).containsExactly(2L, 200L);
+        assertThat(found(ListOffsetsRequest.MAX_TIMESTAMP)).containsExactly(3L, 300L);
+        assertThat(topic.produce(batchOf("a")).logStartOffset()).isEqualTo(2);
+        assertThat(topic.deleteBefore(-1).lowWatermark()).isEqualTo(6);
+        assertThat(topic.list(LATEST).offset()).isEqualTo(6);
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -176,6 +177,26 @@ class RecordFailoverTest {
                                     name, 0, System.currentTimeMillis() + 3_600_000, null, "new"))
                     .get();
             assertThat(poll(consumer, 1)).extracting(ConsumerRecord::value).containsExactly("new");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aDeletionInsideABatchSurvivesTheRestartOfEachNode() {
+        AtomicLong start = new AtomicLong();
+        eventually(() -> {
+            try (RawTopic topic = at(leader())) {
+                start.set(topic.append(0, batchOf("a", "b")) + 1);
+                assertThat(topic.deleteBefore(start.get()).lowWatermark()).isEqualTo(start.get());
+            }
+        });
+        for (int node = 1; node <= 3; node++) {
+            cluster.restart(node);
+            eventually(() -> {
+                try (RawTopic topic = at(leader())) {
+                    assertThat(topic.list(EARLIEST).offset()).isEqualTo(start.get());
+                }
+            });
         }
     }
 
