@@ -1,5 +1,6 @@
 package io.hadron.server.config;
 
+import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
 
 /** The port for clients of Kafka's protocol. */
@@ -19,6 +20,8 @@ public record KafkaConfig(
                         doc =
                                 "Creates a stream when a client asks for an unknown topic. True in server dev.")
                 boolean autoCreate,
+        @Setting(value = "1", doc = "Partitions of a new topic if the client names no number.")
+                int defaultPartitions,
         @Setting(value = "1h", doc = "Largest transaction.timeout.ms that a producer may ask for.")
                 Duration maxTransactionTimeout,
         @Setting(value = "7d", doc = "How long a group without members keeps its offsets.")
@@ -34,6 +37,7 @@ public record KafkaConfig(
         if (!advertisedHost.isEmpty()) {
             Checks.host("kafka.advertisedHost", advertisedHost);
         }
+        Checks.range("kafka.defaultPartitions", defaultPartitions, 1, StreamSpec.MAX_PARTITIONS);
         Checks.range("kafka.maxTransactionTimeout", maxTransactionTimeout, "1s", "7d");
         Checks.range("kafka.offsetsRetention", offsetsRetention, "1m", "3650d");
         Checks.range("kafka.initialRebalanceDelay", initialRebalanceDelay, "0s", "5m");

@@ -34,7 +34,6 @@ final class BrokerConfigs {
                         values.put(synonym, value);
                     }
                 });
-        values.put("num.partitions", Integer.toString(spec.partitions()));
         values.put("default.replication.factor", Integer.toString(spec.replicas()));
         values.put("log.retention.hours", "-1");
         values.put("delete.topic.enable", "true");
@@ -48,6 +47,7 @@ final class BrokerConfigs {
         values.put("broker.id", host.self().toString());
         values.put("node.id", host.self().toString());
         values.put("auto.create.topics.enable", Boolean.toString(kafka.autoCreate()));
+        values.put("num.partitions", Integer.toString(kafka.defaultPartitions()));
         values.put(
                 "transaction.max.timeout.ms",
                 Long.toString(kafka.maxTransactionTimeout().toMillis()));

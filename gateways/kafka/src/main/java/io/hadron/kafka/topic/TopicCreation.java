@@ -32,7 +32,7 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 
 /** Answers CreateTopics, and creates the topics that a Metadata request names. Blocks. */
-record TopicCreation(long largestRecord) {
+record TopicCreation(long largestRecord, int defaultPartitions) {
     /** Bounds the memory of an answer, which lists all configs of each topic. */
     static final int MAX_TOPICS = 10_000;
 
@@ -140,9 +140,7 @@ record TopicCreation(long largestRecord) {
             }
             spec = spec.withReplicas(replicas);
         }
-        if (partitions != -1) {
-            spec = TopicChanges.withPartitions(spec, partitions);
-        }
+        spec = TopicChanges.withPartitions(spec, partitions == -1 ? defaultPartitions : partitions);
         return new TopicConfigs(spec, Labels.NONE).with(configs, largestRecord);
     }
 

@@ -73,12 +73,13 @@ class TopicClusterTest {
 
     @Test
     void metadataCreatesATopicOnlyIfTheClientAllowsIt() {
-        try (TestCluster node = TestCluster.start(1, "kafka.autoCreate=true");
+        try (TestCluster node =
+                        TestCluster.start(1, "kafka.autoCreate=true", "kafka.defaultPartitions=2");
                 RawClient client = node.raw(1)) {
             AdminCalls calls = new AdminCalls(node.admin());
             assertThat(errorOf(node.admin().describeTopics(List.of("other")).allTopicNames()))
                     .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-            assertThat(metadata(client, name).partitions()).hasSize(1);
+            assertThat(metadata(client, name).partitions()).hasSize(2);
             assertThat(metadata(client, "shop..orders").errorCode())
                     .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
             assertThat(calls.names()).containsExactly(name);
