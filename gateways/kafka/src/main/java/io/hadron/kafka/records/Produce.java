@@ -2,13 +2,17 @@ package io.hadron.kafka.records;
 
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
+import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.TransactionClaim;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.KafkaErrors;
 import io.hadron.kafka.records.Targets.Target;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
+import io.hadron.proto.batch.BatchReader;
+import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.wire.Failure;
@@ -26,6 +30,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.message.ProduceResponseData.NodeEndpoint;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
@@ -42,6 +47,7 @@ final class Produce {
     private static final short HINTS_SINCE = 10;
     private static final short ABORTABLE_SINCE = 11;
     private static final short TOPIC_IDS_SINCE = 13;
+    private static final int MOST_RECORD_ERRORS = 1_000;
 
     private final Exchange<ProduceRequest> exchange;
     private final ProduceRequest request;
@@ -154,6 +160,7 @@ final class Produce {
         private final PartitionProduceResponse answer;
         private long producerId = RecordBatchLayout.NO_PRODUCER_ID;
         private boolean first;
+        private boolean lacksKeys;
 
         Part(TopicProduceData topic, PartitionProduceData data, Target target) {
             this.topic = topic;
@@ -181,6 +188,21 @@ final class Produce {
             } else {
                 Payload batch = exchange.extract(data.records());
                 writes.add(target.group(), batch, releasing(batch, memory), this);
+                if (lacksKeys) {
+                    nameRecordsWithoutKey();
+                }
+            }
+        }
+
+        /** Clients then tell the application which records failed only with their batch. */
+        private void nameRecordsWithoutKey() {
+            ByteBuffer bytes = ((MemoryRecords) data.records()).buffer().slice();
+            BatchReader records = BatchRecords.open(BatchView.of(bytes, 0));
+            List<BatchIndexAndErrorMessage> named = answer.recordErrors();
+            for (int i = 0; named.size() < MOST_RECORD_ERRORS && records.next(); i++) {
+                if (!records.record().hasKey()) {
+                    named.add(new BatchIndexAndErrorMessage().setBatchIndex(i));
+                }
             }
         }
 
@@ -246,6 +268,7 @@ final class Produce {
 
         @Override
         public void fail(Failure failure) {
+            lacksKeys = failure.getCode() == ErrorCode.KEY_REQUIRED.number();
             refuse(KafkaErrors.of(failure), failure.getMessage());
         }
 
