@@ -52,7 +52,7 @@ public final class RecordTime {
      * they may be correct.
      */
     public static long meantBy(long timestampMs, long nowMs) {
-        if (isTime(timestampMs, 1_000, 1) && timestampMs * 1_000 <= nowMs + DAY_MS) {
+        if (isInSeconds(timestampMs) && timestampMs * 1_000 <= nowMs + DAY_MS) {
             return timestampMs * 1_000;
         }
         return timestampMs >= 0 && timestampMs < YEAR_MS ? nowMs : timestampMs;
@@ -69,8 +69,13 @@ public final class RecordTime {
         return "the timestamp " + timestampMs + " " + cause(timestampMs);
     }
 
+    /** Whether the number fits a time in seconds. */
+    public static boolean isInSeconds(long timestamp) {
+        return isTime(timestamp, 1_000, 1);
+    }
+
     private static String cause(long value) {
-        if (isTime(value, 1_000, 1)) {
+        if (isInSeconds(value)) {
             return "is "
                     + Instant.ofEpochSecond(value)
                     + " in seconds; use milliseconds instead (multiply by 1000)";

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,20 @@ final class OldRecords {
      * @param current whether the client knows the error code INVALID_TIMESTAMP
      */
     void check(PartitionPlace place, long newestMs, boolean current) throws RequestFailure {
+        check(place, newestMs, current ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_BATCH);
+    }
+
+    /** Accepts times before 1990 too: Kafka Streams copies any event time into its changelogs. */
+    void checkForeign(PartitionPlace place, long newestMs) throws RequestFailure {
+        boolean mistake = newestMs < 0 || RecordTime.isInSeconds(newestMs);
+        check(place, newestMs, mistake ? ErrorCode.INVALID_TIMESTAMP : null);
+    }
+
+    /**
+     * @param refusal the error for a time before 1990; null accepts such a time
+     */
+    private void check(PartitionPlace place, long newestMs, @Nullable ErrorCode refusal)
+            throws RequestFailure {
         long now = System.currentTimeMillis();
         if (now - newestMs <= YOUNG_MS) {
             return;
@@ -48,9 +63,9 @@ final class OldRecords {
             return;
         }
         String problem = RecordTime.problemOf(newestMs);
-        if (problem != null) {
+        if (problem != null && refusal != null) {
             throw new RequestFailure(
-                    current ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_BATCH,
+                    refusal,
                     place + ": " + problem + ". The stream would delete the record at once");
         }
         long before = lastLogged.get();

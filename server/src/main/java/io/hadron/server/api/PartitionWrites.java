@@ -117,7 +117,7 @@ public final class PartitionWrites {
                     "producer id " + batch.producerId() + " belongs to no transactional id");
         }
         BatchChecks.checkKeys(bytes, place, spec);
-        node.oldRecords.check(place, batch.maxTimestampMs(), true);
+        node.oldRecords.checkForeign(place, batch.maxTimestampMs());
         checkDelays(BatchView.of(bytes, 0), spec.retention().time());
         return batch;
     }

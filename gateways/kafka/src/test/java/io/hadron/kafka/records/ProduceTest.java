@@ -177,10 +177,27 @@ class ProduceTest {
             assertRefused(compacted.produce(batchOf("no key")), Errors.INVALID_RECORD);
             assertRefused(compacted.produce(delayed(Long.toString(now))), Errors.INVALID_RECORD);
             assertThat(brief.produce(stamped(now / 1_000)).errorMessage()).contains("in seconds");
+            assertRefused(brief.produce(stamped(-1)), Errors.INVALID_RECORD);
+            assertThat(brief.append(0, stamped(0, 1_000))).isEqualTo(1);
             assertThat(brief.produce(delayed(Long.toString(now + 7_200_000))).errorMessage())
                     .contains("retention may delete");
             assertThat(brief.produce(delayed("tomorrow")).errorMessage())
                     .contains("must be milliseconds");
+        }
+    }
+
+    @Test
+    void aRefusalNamesTheRecordsWithoutKey() {
+        SimpleRecord keyed = new SimpleRecord(1, new byte[1], new byte[1]);
+        SimpleRecord bare = Batches.record("a");
+        MemoryRecords mixed =
+                MemoryRecords.withRecords(Compression.gzip().build(), keyed, bare, keyed, bare);
+        try (RawTopic compacted = RawTopic.create(cluster, "retention: {compact: true}")) {
+            assertThat(compacted.produce(mixed).recordErrors())
+                    .extracting(error -> error.batchIndex())
+                    .containsExactly(1, 3);
+            assertRefused(
+                    compacted.produce(compacted.producing(0, mixed), 7), Errors.INVALID_RECORD);
         }
     }
 
