@@ -100,14 +100,15 @@ final class KafkaGroupNodes {
 
     private KafkaGroupPage page(long from) throws RequestFailure, InterruptedException {
         KafkaGroupPage.Builder page = KafkaGroupPage.newBuilder();
-        if (desk().isFull()) {
-            page.addFullNodes(node.self().toString());
-        }
         List<String> ids =
                 desk().ids().stream()
                         .filter(id -> rank(id) >= from)
                         .sorted(Comparator.comparingLong(KafkaGroupNodes::rank))
                         .toList();
+        // After the list, which waits for the load.
+        if (desk().isFull()) {
+            page.addFullNodes(node.self().toString());
+        }
         long bytes = 0;
         for (int i = 0; i < ids.size(); i++) {
             if ((bytes > PAGE_BYTES || i >= PAGE_GROUPS)
