@@ -107,4 +107,25 @@ class CoordinatorMovesTest {
             group.commit(topic, 0, 7);
         }
     }
+
+    @Test
+    @Tag("campaign")
+    void leaderWithoutAListenerIsNamed() {
+        try (TestCluster cluster = TestCluster.start(2)) {
+            cluster.restart(2, "kafka.enabled=false");
+            var refusal =
+                    RawGroup.repeat(
+                            () -> new RawGroup(cluster).find(),
+                            found -> found.errorMessage().contains("no Kafka listener"));
+            assertThat(refusal.errorCode()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE.code());
+            TestCluster.until(() ->
+                    cluster.hadron()
+                            .admin()
+                            .kafkaGroups()
+                            .list("")
+                            .problems()
+                            .toString()
+                            .contains("node 2 runs no Kafka listener"));
+        }
+    }
 }

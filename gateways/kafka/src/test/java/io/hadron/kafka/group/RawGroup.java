@@ -35,6 +35,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** One group, reached without a client's logic. Each request finds the coordinator anew. */
+@SuppressWarnings("TypeParameterUnusedInFormals") // the request decides the answer's type
 record RawGroup(TestCluster cluster, String id, String token) {
     private static final Set<Errors> PASSING =
             Set.of(
