@@ -1,7 +1,9 @@
 """kafka-python in the roles that ClientTrial describes."""
 
 import logging
+import os
 import select
+import signal
 import sys
 
 from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata
@@ -64,10 +66,13 @@ def consume():
 
 
 def copy():
+    # 2.3.0 drops a request when the connection to its coordinator is refused, and then waits for ever.
+    signal.signal(signal.SIGALRM, lambda *_: os.execv(sys.executable, [sys.executable, *sys.argv]))
     producer = connect_producer(transactional_id=copies)
     producer.init_transactions()
 
     def transact(batch, end):
+        signal.alarm(20)
         producer.begin_transaction()
         for r in sum(batch.values(), []):
             producer.send(copies, r.value, r.key, r.headers, r.partition)
@@ -75,6 +80,7 @@ def copy():
         offsets = {place: OffsetAndMetadata(records[-1].offset + 1, "", -1) for place, records in batch.items()}
         producer.send_offsets_to_transaction(offsets, copies)
         end()
+        signal.alarm(0)
 
     for number, batch in enumerate(batches(copies, [topic], False)):
         if number % 3 == 0:

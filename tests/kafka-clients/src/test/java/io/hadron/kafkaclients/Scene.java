@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -133,17 +134,22 @@ final class Scene implements AutoCloseable {
     /** Returns a transactional id with this prefix, when its transaction is open. */
     String awaitOpenTransaction(String prefix) {
         List<String> open = new ArrayList<>();
-        await(
-                "an open transaction of " + prefix,
-                () ->
-                        open.addAll(
-                                admin.listTransactions().all().get().stream()
-                                        .filter(listed ->
-                                                listed.state() == TransactionState.ONGOING)
-                                        .map(TransactionListing::transactionalId)
-                                        .filter(id -> id.startsWith(prefix))
-                                        .toList()));
+        await("an open transaction of " + prefix, () -> open.addAll(openTransactions(prefix)));
         return open.getFirst();
+    }
+
+    private List<String> openTransactions(String prefix) throws InterruptedException {
+        try {
+            return admin.listTransactions().all().get().stream()
+                    .filter(listed -> listed.state() == TransactionState.ONGOING)
+                    .map(TransactionListing::transactionalId)
+                    .filter(id -> id.startsWith(prefix))
+                    .toList();
+        } catch (ExecutionException e) {
+            // The admin client does not repeat this request after a lost connection.
+            IO.println("cannot list the transactions: " + e.getCause());
+            return List.of();
+        }
     }
 
     int transactionCoordinator(String id) throws Exception {

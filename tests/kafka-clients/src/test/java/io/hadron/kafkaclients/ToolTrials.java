@@ -29,7 +29,7 @@ final class ToolTrials {
         String groups = "consumer.group.ConsumerGroupCommand";
         run(
                 "TopicCommand",
-                "--create --topic NAME --partitions 6 --replication-factor 3 --config cleanup.policy=compact");
+                "--create --topic NAME --partitions 6 --replication-factor 3 --config retention.ms=3600000");
         Topic topic = scene.follow(scene.name);
         Feed feed = scene.feed(topic);
         run(
@@ -51,7 +51,7 @@ final class ToolTrials {
 
         run("ConfigCommand", "--alter --topic NAME --add-config max.message.bytes=200000");
         assertThat(run("ConfigCommand", "--describe --topic NAME"))
-                .contains("max.message.bytes=200000", "cleanup.policy=compact");
+                .contains("max.message.bytes=200000", "retention.ms=3600000");
         assertThat(run("ConfigCommand", "--describe --all --entity-type brokers"))
                 .contains("default.replication.factor=3");
         scene.cluster.heal();
@@ -61,7 +61,7 @@ final class ToolTrials {
                         "PartitionCount: 8",
                         "ReplicationFactor: 3",
                         "max.message.bytes=200000",
-                        "cleanup.policy=compact");
+                        "retention.ms=3600000");
         run("TopicCommand", "--delete --topic NAME");
         assertThat(run("TopicCommand", "--list").lines()).doesNotContain(scene.name);
     }
@@ -139,7 +139,7 @@ final class ToolTrials {
         assertThat(acknowledged).isNotEmpty().doesNotHaveDuplicates();
     }
 
-    /** The copier ends with the records that it finds at its start. */
+    /** The copier expects a record at every offset, so it never ends by itself. */
     void copier() throws Exception {
         int count = 3_000;
         Topic input = scene.create(scene.name);
@@ -163,8 +163,9 @@ final class ToolTrials {
                                 """));
         scene.await("the first copies", () -> !output.poll().isEmpty());
         scene.killLeader(output, scene.transactionCoordinator(scene.name));
-        copier.checkRuns();
-        copier.finish();
+        assertThat(output.poll()).as("copies at the kill").hasSizeLessThan(count);
+        output.awaitKeys(count);
+        copier.stop();
         Promise.EXACTLY_ONCE.check(output.readAll(), count);
     }
 
