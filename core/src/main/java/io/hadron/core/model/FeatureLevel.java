@@ -28,8 +28,9 @@ import java.util.List;
  * <tr><td>9</td><td>metadata: connectors, jobs, accounts, plugins, the streams and groups that they
  *     own, and the rights on them</td></tr>
  * <tr><td>10</td><td>key compaction: its fields in the metadata, control batch 103, thinned batches,
- *     marks between nodes; Kafka's protocol: long stream names, the stream of its groups, its
- *     transactions with control batch 104</td></tr>
+ *     marks between nodes, consumer entry 22</td></tr>
+ * <tr><td>10</td><td>Kafka's protocol: long stream names and configs of group ids in the metadata,
+ *     the stream of its groups, its transactions, control batches 104 to 106</td></tr>
  * </table>
  */
 public final class FeatureLevel {
