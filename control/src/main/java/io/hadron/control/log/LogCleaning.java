@@ -8,7 +8,6 @@ import io.hadron.storage.StoreOp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +23,12 @@ public final class LogCleaning {
 
     private final ReplicaLog log;
     private final LogSender sender;
-    private final OtherReplicas others;
     private BiConsumer<NodeId, PeerMessage.Cleaning> listener = (_, _) -> {};
     private int passes;
 
-    LogCleaning(ReplicaLog log, LogSender sender, OtherReplicas others) {
+    LogCleaning(ReplicaLog log, LogSender sender) {
         this.log = log;
         this.sender = sender;
-        this.others = others;
     }
 
     /** Sets the receiver for the messages of the present term. */
@@ -47,11 +44,6 @@ public final class LogCleaning {
 
     public void send(NodeId to, PeerMessage.Cleaning message) {
         sender.send(to, message);
-    }
-
-    /** The other nodes that have a copy in this term, or are getting one. */
-    public Set<NodeId> others() {
-        return others.nodes();
     }
 
     public static byte @Nullable [] marksIn(StoredState state) {

@@ -2,7 +2,6 @@ package io.hadron.control.log;
 
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.ReplicationInput.Designated;
-import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -24,10 +23,6 @@ final class OtherReplicas {
         }
         nodes.clear();
         nodes.addAll(now);
-    }
-
-    Set<NodeId> nodes() {
-        return Collections.unmodifiableSet(nodes);
     }
 
     boolean contains(NodeId node) {
