@@ -146,6 +146,7 @@ public final class DdlRenderer {
             retention.put("compact", true);
             retention.put("compactAfter", DurationText.format(spec.retention().compactAfter()));
             retention.put("tombstoneTime", DurationText.format(spec.retention().tombstoneTime()));
+            putIfSet(retention, "compactWithin", text(spec.retention().compactWithin()));
         }
         if (!retention.isEmpty()) {
             fields.put("retention", retention);

@@ -84,8 +84,12 @@ final class StreamFields {
         Duration tombstones =
                 compactionTime(fields, "tombstoneTime", compact)
                         .orElse(Retention.DEFAULT_TOMBSTONE_TIME);
+        Duration within = compactionTime(fields, "compactWithin", compact).orElse(null);
+        if (compact && within != null && within.compareTo(after) < 0) {
+            fields.problem("compactWithin", "must be at least compactAfter");
+        }
         fields.finish();
-        return new Retention(time, size, compact, after, tombstones);
+        return new Retention(time, size, compact, after, tombstones, within);
     }
 
     private static Optional<Duration> compactionTime(

@@ -7,7 +7,7 @@ import io.hadron.core.compaction.KeyMap;
  *
  * @param mapBytes the most memory for the keys of one pass
  * @param stepBytes the batches that one step reads; a larger batch goes alone
- * @param leastDirtyBytes less uncleaned data starts a pass only after {@code tombstoneTime}
+ * @param leastDirtyBytes less uncleaned data starts a pass only after {@code compactWithin}
  */
 public record CleanerSizes(int mapBytes, int stepBytes, long leastDirtyBytes) {
     public static final CleanerSizes DEFAULT = new CleanerSizes(64 << 20, 1 << 20, 1 << 20);

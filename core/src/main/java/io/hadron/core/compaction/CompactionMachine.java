@@ -22,7 +22,7 @@ public final class CompactionMachine {
     /** The committed end of one {@code compactAfter} ago. */
     private final DelayedMark ripe = new DelayedMark();
 
-    /** The committed end of one {@code tombstoneTime} ago. */
+    /** The committed end of one {@code compactWithin} ago. */
     private final DelayedMark overdue = new DelayedMark();
 
     private final DelayedMark due = new DelayedMark();
@@ -33,7 +33,7 @@ public final class CompactionMachine {
     /** Lets time pass. Records count as arrived when this method first sees them committed. */
     public void tick(long committedEnd, Retention retention, ClockReading now) {
         ripe.follow(committedEnd, retention.compactAfter(), now);
-        overdue.follow(committedEnd, retention.tombstoneTime(), now);
+        overdue.follow(committedEnd, retention.longestWaitForPass(), now);
         due.follow(common, retention.tombstoneTime(), now);
     }
 

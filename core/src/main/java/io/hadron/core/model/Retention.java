@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param compactAfter how long a record stays after its arrival, even if it is replaced. Documents
  *     need {@link #MIN_TIME} for this time and the next; only the simulation goes below
  * @param tombstoneTime how long a tombstone stays after all replicas have applied it
+ * @param compactWithin how long a record waits for a pass at most; null for {@code tombstoneTime}
  */
 public record Retention(
         @Nullable Duration time,
         @Nullable DataSize size,
         boolean compact,
         Duration compactAfter,
-        Duration tombstoneTime) {
+        Duration tombstoneTime,
+        @Nullable Duration compactWithin) {
     public static final Duration DEFAULT_COMPACT_AFTER = Duration.ofMinutes(10);
     public static final Duration DEFAULT_TOMBSTONE_TIME = Duration.ofDays(1);
 
@@ -47,16 +49,27 @@ public record Retention(
         }
         compactAfter = compact ? checked("compactAfter", compactAfter) : DEFAULT_COMPACT_AFTER;
         tombstoneTime = compact ? checked("tombstoneTime", tombstoneTime) : DEFAULT_TOMBSTONE_TIME;
+        compactWithin =
+                compact && compactWithin != null ? checked("compactWithin", compactWithin) : null;
     }
 
     /** Limits without key compaction. */
     public Retention(@Nullable Duration time, @Nullable DataSize size) {
-        this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME);
+        this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME, null);
     }
 
     /** Returns these limits with key compaction. */
     public Retention compacted(Duration after, Duration tombstones) {
-        return new Retention(time, size, true, after, tombstones);
+        return new Retention(time, size, true, after, tombstones, compactWithin);
+    }
+
+    public Retention withCompactWithin(Duration within) {
+        return new Retention(time, size, compact, compactAfter, tombstoneTime, within);
+    }
+
+    /** A record that has waited this long starts a pass, however few bytes are uncleaned. */
+    public Duration longestWaitForPass() {
+        return compactWithin == null ? tombstoneTime : compactWithin;
     }
 
     /** Whether the time or size of {@code next} may delete records that are kept now. */

@@ -47,6 +47,17 @@ class CompactionMachineTest {
     }
 
     @Test
+    void compactWithinStartsAPassBeforeTheTombstoneTime() {
+        Retention times = TIMES.withCompactWithin(Duration.ofSeconds(16));
+        Log small = new Log(0, 20, 20, 50);
+        machine.tick(20, times, at(0, 0));
+        machine.tick(20, times, at(15_999, 15_999));
+        assertThat(machine.plan(small, 100)).isNull();
+        machine.tick(20, times, at(16_000, 16_000));
+        assertThat(machine.plan(small, 100)).isEqualTo(new PassPlan(0, 0, 20, 0));
+    }
+
+    @Test
     void aPurgeMarkStartsAPassOnlyForTombstonesBelowTheOwnCleanMark() {
         Log log = new Log(0, 50, 50, 500);
         machine.finished(new CleanPart(0, 10, 500, 5, 7, false));

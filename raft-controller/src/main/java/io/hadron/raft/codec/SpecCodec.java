@@ -61,6 +61,10 @@ final class SpecCodec {
                             .setAfterMs(wish.retention().compactAfter().toMillis())
                             .setTombstoneMs(wish.retention().tombstoneTime().toMillis()));
         }
+        Duration within = wish.retention().compactWithin();
+        if (within != null) {
+            out.setCompaction(out.getCompaction().toBuilder().setWithinMs(within.toMillis()));
+        }
         Dedupe dedupe = wish.dedupe();
         if (dedupe != null) {
             out.setDedupe(
@@ -89,6 +93,11 @@ final class SpecCodec {
                     retention.compacted(
                             Duration.ofMillis(spec.getCompaction().getAfterMs()),
                             Duration.ofMillis(spec.getCompaction().getTombstoneMs()));
+        }
+        if (spec.getCompaction().hasWithinMs()) {
+            retention =
+                    retention.withCompactWithin(
+                            Duration.ofMillis(spec.getCompaction().getWithinMs()));
         }
         return new StreamWish(
                 type,

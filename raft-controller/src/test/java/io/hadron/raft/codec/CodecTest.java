@@ -121,6 +121,17 @@ class CodecTest {
                 Wishes.nodeStarted(2));
     }
 
+    @Test
+    void theTimesOfCompactionComeBack() {
+        for (Retention kept :
+                List.of(
+                        Retention.COMPACTED,
+                        Retention.COMPACTED.withCompactWithin(Duration.ofHours(2)))) {
+            var wish = new StreamWish(StreamType.STANDARD, 1, null, kept, DataSize.ofMib(1));
+            assertThat(SpecCodec.decode(SpecCodec.encode(wish))).isEqualTo(wish);
+        }
+    }
+
     private static List<DesiredObject> objects() {
         Labels labels = new Labels(new TreeMap<>(Map.of("team", "s\u00e4les", "a/b", "")));
         Origin origin = new Origin(new Place("a.yaml", 12, 3), new TreeMap<>());

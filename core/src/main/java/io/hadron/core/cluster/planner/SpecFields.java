@@ -106,6 +106,7 @@ final class SpecFields {
                     "spec.retention.compactAfter", DurationText.format(retention.compactAfter()));
             fields.put(
                     "spec.retention.tombstoneTime", DurationText.format(retention.tombstoneTime()));
+            putIfSet(fields, "spec.retention.compactWithin", text(retention.compactWithin()));
         }
         fields.put("spec.maxRecordSize", spec.maxRecordSize().toString());
         Dedupe dedupe = spec.dedupe();

@@ -20,7 +20,7 @@ import org.apache.kafka.storage.internals.log.LogConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream as the configs of a topic. Six configs are fields of the spec. A config that the spec
+ * A stream as the configs of a topic. Seven configs are fields of the spec. A config that the spec
  * does not show is the label {@code kafka/KEY}. Where label and spec disagree, the spec counts.
  */
 record TopicConfigs(StreamSpec spec, Labels labels) {
@@ -32,6 +32,7 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
     private static final String SIZE = "retention.bytes";
     private static final String RECORD = "max.message.bytes";
     private static final String LAG = "min.compaction.lag.ms";
+    private static final String MAX_LAG = "max.compaction.lag.ms";
     private static final String TOMBSTONES = "delete.retention.ms";
 
     static final ConfigKeys KEYS = keys();
@@ -92,6 +93,8 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
         if (kept.compact()) {
             values.put(LAG, Long.toString(kept.compactAfter().toMillis()));
             values.put(TOMBSTONES, Long.toString(kept.tombstoneTime().toMillis()));
+            Duration within = kept.compactWithin();
+            values.put(MAX_LAG, Long.toString(within == null ? Long.MAX_VALUE : within.toMillis()));
         }
         return values;
     }
@@ -101,7 +104,7 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
         SortedMap<String, String> before = explicit();
         Map<String, String> next = change.applyTo(before, KEYS);
         if (change.replaces() && spec.retention().compact()) {
-            before.keySet().retainAll(List.of(POLICY, LAG, TOMBSTONES));
+            before.keySet().retainAll(List.of(POLICY, LAG, MAX_LAG, TOMBSTONES));
             before.forEach(next::putIfAbsent);
         }
         return with(next, largestRecord);
@@ -150,9 +153,19 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
                 policy.contains(DELETE)
                         ? limits(number(configs, TIME), number(configs, SIZE))
                         : Retention.UNLIMITED;
-        return policy.contains(COMPACT)
-                ? limits.compacted(time(number(configs, LAG)), time(number(configs, TOMBSTONES)))
-                : limits;
+        return policy.contains(COMPACT) ? compacted(limits, configs) : limits;
+    }
+
+    private static Retention compacted(Retention limits, Map<String, String> configs) {
+        Duration after = time(number(configs, LAG));
+        Duration within = time(number(configs, MAX_LAG));
+        if (after.compareTo(within) > 0) {
+            // Only the default lag gets here. Kafka's default is 0, so its users set just the
+            // maximum.
+            after = Retention.MIN_TIME;
+        }
+        Retention kept = limits.compacted(after, time(number(configs, TOMBSTONES)));
+        return within.equals(Retention.MAX_TIME) ? kept : kept.withCompactWithin(within);
     }
 
     private static Retention limits(long timeMs, long bytes) {
@@ -173,9 +186,9 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
                     "remote.storage.enable must be false: Hadron has no tiered storage");
         }
         // A lag that was raised to its minimum must not block later changes.
-        Duration most = time(number(configs, "max.compaction.lag.ms"));
+        Duration most = time(number(configs, MAX_LAG));
         if (configs.containsKey(LAG) && time(number(configs, LAG)).compareTo(most) > 0) {
-            throw new InvalidConfigurationException(LAG + " is above max.compaction.lag.ms");
+            throw new InvalidConfigurationException(LAG + " is above " + MAX_LAG);
         }
     }
 

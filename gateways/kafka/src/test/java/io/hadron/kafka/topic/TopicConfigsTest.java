@@ -26,6 +26,8 @@ class TopicConfigsTest {
                 "cleanup.policy=compact message.timestamp.type=CreateTime",
                 "cleanup.policy=compact,delete retention.ms=172800000",
                 "cleanup.policy=compact min.compaction.lag.ms=86460000",
+                "cleanup.policy=compact max.compaction.lag.ms=3600000",
+                "cleanup.policy=compact max.compaction.lag.ms=9223372036854775807",
                 // MirrorMaker copies any config of its source.
                 "cleanup.policy=delete,compact message.format.version=2.8-IV1 min.insync.replicas=2",
                 "cleanup.policy=compact retention.ms=5 retention.bytes=5 compression.type=zstd",
@@ -67,6 +69,16 @@ class TopicConfigsTest {
         TopicConfigs both = change(compact, OpType.APPEND, "cleanup.policy=delete");
         assertThat(both.spec().retention().time()).hasSeconds(5);
         assertThat(change(both, OpType.SUBTRACT, "cleanup.policy=delete")).isEqualTo(compact);
+    }
+
+    @Test
+    void aShortMaximumLagOverridesTheDefaultMinimum() {
+        TopicConfigs first =
+                change(PLAIN, OpType.SET, "cleanup.policy=compact max.compaction.lag.ms=60000");
+        Retention kept = change(first, OpType.SET, "max.compaction.lag.ms=5000").spec().retention();
+        assertThat(kept.compactAfter()).hasSeconds(1);
+        assertThat(kept.compactWithin()).hasSeconds(5);
+        assertThat(kept.tombstoneTime()).hasDays(1);
     }
 
     @Test
