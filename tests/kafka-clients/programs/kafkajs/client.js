@@ -21,7 +21,8 @@ async function connectProducer(transactionalId) {
 }
 
 async function connectConsumer(groupId, topics) {
-  const consumer = kafka.consumer({ groupId, heartbeatInterval: 500, maxWaitTimeInMs: 500, retry });
+  // A consumer spends all its tries on a dead coordinator. Then it restarts, and finds the new one.
+  const consumer = kafka.consumer({ groupId, heartbeatInterval: 500, maxWaitTimeInMs: 500, retry: { retries: 2 } });
   await consumer.connect();
   await consumer.subscribe({ topics, fromBeginning: true });
   return consumer;

@@ -20,24 +20,6 @@ import java.util.Properties;
  * topics.
  */
 final class ConnectWorker {
-    private static final String SETTINGS =
-            """
-            bootstrap.servers=%1$s
-            listeners=%2$s
-            group.id=%3$s
-            config.storage.topic=%3$s-configs
-            offset.storage.topic=%3$s-offsets
-            status.storage.topic=%3$s-status
-            exactly.once.source.support=enabled
-            consumer.isolation.level=read_committed
-            key.converter=org.apache.kafka.connect.storage.StringConverter
-            value.converter=org.apache.kafka.connect.storage.StringConverter
-            offset.flush.interval.ms=1000
-            scheduled.rebalance.max.delay.ms=0
-            task.shutdown.graceful.timeout.ms=60000
-            plugin.discovery=service_load
-            """;
-
     private final Scene scene;
     private final List<String> command;
     private final HttpClient http;
@@ -45,14 +27,31 @@ final class ConnectWorker {
 
     ConnectWorker(Scene scene, JavaProgram program) throws IOException {
         this.scene = scene;
-        Path settings =
-                Files.writeString(
-                        scene.folder.resolve("worker.properties"),
-                        SETTINGS.formatted(scene.brokers(), url, scene.name));
+        Path settings = Files.writeString(scene.folder.resolve("worker.properties"), settings());
         command =
                 program.command(
                         "org.apache.kafka.connect.cli.ConnectDistributed", settings.toString());
         http = scene.own(HttpClient.newHttpClient());
+    }
+
+    private String settings() {
+        return """
+        bootstrap.servers=%1$s
+        listeners=%2$s
+        group.id=%3$s
+        config.storage.topic=%3$s-configs
+        offset.storage.topic=%3$s-offsets
+        status.storage.topic=%3$s-status
+        exactly.once.source.support=enabled
+        consumer.isolation.level=read_committed
+        key.converter=org.apache.kafka.connect.storage.StringConverter
+        value.converter=org.apache.kafka.connect.storage.StringConverter
+        offset.flush.interval.ms=1000
+        scheduled.rebalance.max.delay.ms=0
+        task.shutdown.graceful.timeout.ms=60000
+        plugin.discovery=service_load
+        """
+                .formatted(scene.brokers(), url, scene.name);
     }
 
     Program start() throws IOException {

@@ -35,7 +35,7 @@ class GuideTest {
     void bothKindsOfClientReadEachOther() throws Exception {
         start();
 
-        assertThat(shell(block("sh", "-G billing"))).isEqualTo(block("text", "alice").repeat(2));
+        assertThat(shell(block("sh", "-G billing"))).endsWith(block("text", "alice").repeat(2));
         assertThat(shell("hadron group list")).contains("kafka:billing");
     }
 

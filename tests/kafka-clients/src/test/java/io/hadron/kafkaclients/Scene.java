@@ -181,11 +181,12 @@ final class Scene implements AutoCloseable {
                             admin.listConsumerGroupOffsets(group)
                                     .partitionsToOffsetAndMetadata()
                                     .get();
-                    return rows.stream()
-                            .allMatch(row ->
-                                    offsets.get(row.place()) instanceof OffsetAndMetadata next
-                                            && next.offset() > row.offset());
+                    return rows.stream().allMatch(row -> isPast(offsets.get(row.place()), row));
                 });
+    }
+
+    private static boolean isPast(OffsetAndMetadata committed, Row row) {
+        return committed != null && committed.offset() > row.offset();
     }
 
     @Override

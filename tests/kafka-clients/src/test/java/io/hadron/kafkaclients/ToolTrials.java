@@ -26,7 +26,6 @@ final class ToolTrials {
 
     /** What the commands create before a kill, they show and change after it. */
     void commands() throws Exception {
-        String groups = "consumer.group.ConsumerGroupCommand";
         run(
                 "TopicCommand",
                 "--create --topic NAME --partitions 6 --replication-factor 3 --config retention.ms=3600000");
@@ -39,15 +38,15 @@ final class ToolTrials {
         topic.awaitKeys(feed.ahead());
         topic.awaitKeys(feed.stop());
 
-        assertThat(run(groups, "--list").lines()).contains(scene.name);
-        run(groups, "--reset-offsets --to-latest --execute --group NAME --topic NAME");
-        assertThat(run(groups, "--describe --group NAME").lines())
+        assertThat(groups("--list").lines()).contains(scene.name);
+        groups("--reset-offsets --to-latest --execute --group NAME --topic NAME");
+        assertThat(groups("--describe --group NAME").lines())
                 .filteredOn(line -> line.startsWith(scene.name))
                 .map(line -> line.split(" +")[5])
                 .as("lags")
                 .hasSize(Scene.PARTITIONS)
                 .containsOnly("0");
-        assertThat(run(groups, "--delete --group NAME")).contains("was successful");
+        assertThat(groups("--delete --group NAME")).contains("was successful");
 
         run("ConfigCommand", "--alter --topic NAME --add-config max.message.bytes=200000");
         assertThat(run("ConfigCommand", "--describe --topic NAME"))
@@ -167,6 +166,13 @@ final class ToolTrials {
         output.awaitKeys(count);
         copier.stop();
         Promise.EXACTLY_ONCE.check(output.readAll(), count);
+    }
+
+    private String groups(String arguments) throws IOException, InterruptedException {
+        String output = run("consumer.group.ConsumerGroupCommand", "--timeout 120000 " + arguments);
+        // This command reports a failure with the exit code 0.
+        assertThat(output).doesNotContain("Error:");
+        return output;
     }
 
     private String run(String tool, String arguments) throws IOException, InterruptedException {
