@@ -125,6 +125,16 @@ final class PartitionFetch implements PartitionReader {
         return isEmpty() ? wanted.offset() : batches.getLast().lastOffset() + 1;
     }
 
+    /** Whether key compaction has removed the last record of the collected batches. */
+    private boolean lacksLastRecord() {
+        if (isEmpty()) {
+            return false;
+        }
+        StoredBatch last = batches.getLast();
+        boolean thinned = BatchRecords.count(last) <= last.lastOffset() - last.baseOffset();
+        return thinned && BatchRecords.at(last, last.lastOffset()) == null;
+    }
+
     boolean isEmpty() {
         return batches.isEmpty();
     }
@@ -213,7 +223,7 @@ final class PartitionFetch implements PartitionReader {
                         Math.clamp(wanted.maxBytes(), LEAST_READ, mostBytes),
                         source);
             }
-            boolean passes = atEnd && position > shownEnd();
+            boolean passes = atEnd && (position > shownEnd() || lacksLastRecord());
             long passed = passes ? position - 1 : Fetched.NONE;
             fetched =
                     new Fetched(

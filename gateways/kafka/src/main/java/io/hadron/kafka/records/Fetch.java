@@ -9,6 +9,7 @@ import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.PayloadRecords;
 import io.hadron.kafka.records.Targets.Target;
 import io.hadron.kafka.topic.Topics;
+import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.PartitionReads;
 import io.hadron.server.api.access.Right;
@@ -34,6 +35,7 @@ import org.apache.kafka.common.requests.FetchResponse;
 
 /** One Fetch request. The door calls its replies one after another, so it needs no lock. */
 final class Fetch {
+    private static final short INNER_MARKERS_SINCE = 5;
     private static final short STORAGE_ERRORS_SINCE = 6;
     private static final short TOPIC_IDS_SINCE = 13;
     private static final short HINTS_SINCE = 16;
@@ -124,6 +126,18 @@ final class Fetch {
                                 () -> exchange.answer(FetchResponse.of(response), payloads)));
     }
 
+    /**
+     * librdkafka takes its position from records, so it needs a marker even inside a thinned batch.
+     * kafka-python 2.0 sends version 4, and would deliver that marker as a record.
+     */
+    private boolean needsMarker(Fetched fetched, List<Payload> batches) {
+        return fetched.passed() != Fetched.NONE
+                && (exchange.version() >= INNER_MARKERS_SINCE
+                        || batches.isEmpty()
+                        || BatchView.of(batches.getLast().bytes(), 0).nextOffset()
+                                <= fetched.passed());
+    }
+
     /** A commit marker is the only batch without records that moves the position of all clients. */
     private static Payload marker(long offset, long term) {
         return new HeapPayload(
@@ -151,7 +165,7 @@ final class Fetch {
         @Override
         public void answer(Fetched fetched, List<Payload> batches) {
             List<Payload> all = batches;
-            if (fetched.passed() != Fetched.NONE) {
+            if (needsMarker(fetched, batches)) {
                 all = new ArrayList<>(batches);
                 all.add(marker(fetched.passed(), fetched.passedTerm()));
             }

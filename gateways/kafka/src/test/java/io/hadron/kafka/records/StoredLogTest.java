@@ -180,6 +180,25 @@ class StoredLogTest {
         }
     }
 
+    @Test
+    void aMarkerStandsForTheRemovedLastRecordOfTheLastBatch() {
+        try (RawTopic topic =
+                RawTopic.create(
+                        NODE, "retention: {compact: true, compactAfter: 1s, tombstoneTime: 1s}")) {
+            topic.append(
+                    0,
+                    MemoryRecords.withRecords(
+                            Compression.lz4().build(),
+                            keyed(1, "a", "stays"),
+                            keyed(2, "b", null)));
+            until(() -> offsets(topic.fetch(0)).equals(List.of(1L)));
+
+            var last = Batches.batches(topic.fetch(1)).getLast();
+            assertThat(last.isControlBatch()).isTrue();
+            assertThat(last.baseOffset()).isEqualTo(2);
+        }
+    }
+
     private static SimpleRecord keyed(long time, String key, @Nullable String value) {
         return new SimpleRecord(
                 time,
