@@ -7,6 +7,9 @@ import java.util.List;
 public final class Table {
     private static final String GAP = "   ";
 
+    /** A longer cell widens only its own row. The id of one of Kafka's groups can have 32 KiB. */
+    private static final int MAX_WIDTH = 400;
+
     private final List<Column> columns;
 
     public Table(Column... columns) {
@@ -23,14 +26,16 @@ public final class Table {
                 cells[r + 1][c] = oneLine(columns.get(c).value().apply(rows.get(r)));
             }
             for (String[] row : cells) {
-                widths[c] = Math.max(widths[c], row[c].length());
+                if (row[c].length() <= MAX_WIDTH) {
+                    widths[c] = Math.max(widths[c], row[c].length());
+                }
             }
         }
         StringBuilder out = new StringBuilder();
         for (String[] row : cells) {
             StringBuilder line = new StringBuilder();
             for (int c = 0; c < row.length; c++) {
-                String pad = " ".repeat(widths[c] - row[c].length());
+                String pad = " ".repeat(Math.max(0, widths[c] - row[c].length()));
                 line.append(c == 0 ? "" : GAP)
                         .append(columns.get(c).right() ? pad + row[c] : row[c] + pad);
             }

@@ -2,12 +2,14 @@ package io.hadron.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -82,5 +84,21 @@ class OutputTest {
         assertThat(Figures.age(192_000)).isEqualTo("3m12s");
         assertThat(Figures.age(90_000_000)).isEqualTo("1d1h");
         assertThat(Figures.count(-1)).isEqualTo("-");
+    }
+
+    @Test
+    void aHugeCellWidensOnlyItsOwnRow() {
+        String huge = "x".repeat(30_000);
+        var rows =
+                Stream.of("a", huge)
+                        .map(name ->
+                                JsonNodeFactory.instance
+                                        .objectNode()
+                                        .put("name", name)
+                                        .put("lag", 1))
+                        .toList();
+        Table table = new Table(Column.text("NAME", "name"), Column.number("LAG", "lag"));
+        assertThat(table.render(rows).lines())
+                .containsExactly("NAME   LAG", "a        1", huge + "     1");
     }
 }
