@@ -17,6 +17,7 @@ import { Text } from './text.js';
 const LISTS = new Map([
   ['lag-without-members', '/groups'],
   ['blocked-key', '/groups'],
+  ['offset-past-end', '/groups'],
   ['dead-letters', '/dlq'],
   ['parked-stage', '/pipelines'],
   ['no-worker', '/pipelines'],

@@ -39,6 +39,7 @@ public record Finding(Kind kind, boolean critical, String object, String text, O
         NO_WORKER,
         PARKED_STAGE,
         BLOCKED_KEY,
+        OFFSET_PAST_END,
         LAG_WITHOUT_MEMBERS,
         DEAD_LETTERS,
         OLD_TRANSACTION,

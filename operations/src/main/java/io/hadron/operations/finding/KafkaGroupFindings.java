@@ -42,13 +42,30 @@ final class KafkaGroupFindings {
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()
                 .ifPresent(problem -> found.add(Finding.unchecked(object, subject, problem)));
+        // Any client chooses the id, and people paste the command into a shell.
+        String command =
+                Names.objectProblem(group.id()) == null ? "hadron group describe " + name : LIST;
+        long ahead =
+                group.positions().stream()
+                        .filter(at -> at.lag().problem().isEmpty() && at.offset() > at.lag().end())
+                        .count();
+        if (ahead > 0) {
+            found.add(
+                    Kind.OFFSET_PAST_END
+                            .at(
+                                    object,
+                                    subject
+                                            + " is beyond the end of "
+                                            + Finding.counted(ahead, "partition")
+                                            + ", and may skip records.")
+                            .advise(
+                                    "Stop its consumers, and move it with hadron group seek.",
+                                    command)
+                            .with("count", ahead));
+        }
         // Flink commits offsets without ever being a member.
         if (group.lag() > 0 && group.members().isEmpty() && !group.protocol().equals("none")) {
-            // Any client chooses the id, and people paste the command into a shell.
-            String command =
-                    Names.objectProblem(group.id()) == null
-                            ? "hadron group describe " + name
-                            : LIST;
+
             found.add(
                     Kind.LAG_WITHOUT_MEMBERS
                             .at(
