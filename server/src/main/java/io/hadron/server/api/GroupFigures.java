@@ -1,9 +1,12 @@
 package io.hadron.server.api;
 
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.GroupPartition;
+import io.hadron.server.api.access.KafkaGroupNeeds;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,20 @@ public record GroupFigures(ApiConnection connection) {
             }
         }
         return figures;
+    }
+
+    /** Whether a group {@code kafka:ID} exists. Throws if its coordinator does not answer. */
+    public boolean isKafkaGroup(String id) throws RequestFailure, InterruptedException {
+        return connection.checkpoint.guard().refusal(KafkaGroupNeeds.view(id)) == null
+                && connection.api.handlers.kafkaGroups.answers.exists(id);
+    }
+
+    /** Whether this node is the partition's leader, even if it does not serve yet. */
+    public boolean leads(GroupInfo group, int index) {
+        Handlers node = connection.api.handlers;
+        ControlGroup partition =
+                node.metadata.get().controlGroup(ControlGroupKind.SPC, group.streamId(), index);
+        return partition != null && partition.leader().equals(node.groups.backlogs().self());
     }
 
     /** Returns null unless this node serves the group on the partition. */

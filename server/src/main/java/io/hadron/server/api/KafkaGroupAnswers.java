@@ -97,6 +97,11 @@ record KafkaGroupAnswers(
                 request.hasStart() ? moved(group, targets(group, request, guard)) : group, guard);
     }
 
+    boolean exists(String id) throws RequestFailure, InterruptedException {
+        return metadata.get().stream(KafkaGroupStream.NAME) != null
+                && order(id, KafkaNodeRequest.newBuilder().setDescribe(id)).getGroupsCount() > 0;
+    }
+
     KafkaGroupState seek(KafkaGroupRequest request, Guard guard)
             throws RequestFailure, InterruptedException {
         KafkaGroupState group = find(request.getId());

@@ -37,7 +37,7 @@ record Members(Coordinator coordinator, JoinRoom room) {
         JoinGroupRequestData request = exchange.request().data();
         GroupCall call = new GroupCall(exchange);
         GroupCoordinator groups = enter(call, request.groupId());
-        coordinator.requireRoomFor(request.groupId());
+        coordinator.admit(request.groupId(), Errors.INCONSISTENT_GROUP_PROTOCOL);
         exchange.onHurry(() -> exchange.fail(Errors.NOT_COORDINATOR));
         long bytes = room.take(request, exchange.header().clientId());
         var joined =
@@ -105,7 +105,7 @@ record Members(Coordinator coordinator, JoinRoom room) {
             SafePatterns.compile(request.subscribedTopicRegex());
         }
         if (request.memberEpoch() == 0) {
-            coordinator.requireRoomFor(request.groupId());
+            coordinator.admit(request.groupId(), Errors.GROUP_ID_NOT_FOUND);
             coordinator.awaitTopics();
         }
         Catalog rights = new Catalog(exchange.door());

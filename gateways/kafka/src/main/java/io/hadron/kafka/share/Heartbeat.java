@@ -18,6 +18,8 @@ import io.hadron.kafka.topic.Refusals;
 import io.hadron.kafka.topic.Topics;
 import io.hadron.server.api.Catalog;
 import io.hadron.server.api.DataOperations;
+import io.hadron.server.api.GroupFigures;
+import io.hadron.server.api.RequestFailure;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import java.util.List;
@@ -45,8 +47,6 @@ import org.jspecify.annotations.Nullable;
  * member's epoch says whether it has them, so no node keeps a list of members. Blocks.
  */
 record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData request) {
-    /** Marks the groups that Kafka's members have created. */
-    static final String LABEL = "kafka/group";
 
     static final int ASSIGNED = 2;
 
@@ -133,6 +133,7 @@ record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData 
                             + KafkaNames.topic(stream.sibling(name.name())));
         }
         if (group == null && stream != null && catalog.view().stream(stream) != null) {
+            requireFreeId();
             ObjectEdit creation = ObjectEdit.ofGroup(view -> creation(view, name, stream));
             ObjectEdit.run(client.door(), List.of(creation), false);
             if (creation.error().isFailure()) {
@@ -144,6 +145,19 @@ record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData 
             throw oneTopic();
         }
         return group;
+    }
+
+    /** A share group that took over the id of a consumer group would skip that group's backlog. */
+    private void requireFreeId() throws InterruptedException {
+        try {
+            if (new GroupFigures(client.door()).isKafkaGroup(request.groupId())) {
+                throw new GroupIdNotFoundException(
+                        request.groupId()
+                                + " is a consumer group; delete it, or use another group id");
+            }
+        } catch (RequestFailure e) {
+            throw new TimeoutException(e.failure().getMessage(), e);
+        }
     }
 
     private @Nullable String topic(@Nullable GroupInfo group) {
@@ -180,7 +194,7 @@ record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData 
         GroupSpec spec =
                 GroupConfigs.of(view, request.groupId())
                         .newSpec(stream.name(), System.currentTimeMillis());
-        Labels labels = new Labels(new TreeMap<>(Map.of(LABEL, "share")));
+        Labels labels = new Labels(new TreeMap<>(Map.of(GroupConfigs.SHARE_LABEL, "share")));
         return ObjectEdit.put(new DesiredObject.DesiredGroup(name, labels, spec, Origin.NONE));
     }
 

@@ -2,6 +2,7 @@ package io.hadron.kafka.share;
 
 import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.kafka.topic.GroupConfigs;
 import io.hadron.kafka.topic.ObjectEdit;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.server.api.ApiConnection;
@@ -38,18 +39,22 @@ public final class ShareGroups {
         if (!passes(request.typesFilter(), TYPE)) {
             return listed;
         }
+        GroupFigures figures = new GroupFigures(door);
         for (GroupInfo group : catalog.view().groups()) {
             if (KafkaNames.isTopic(group.name())
-                    && (isKafkas(group) || !request.typesFilter().isEmpty())
+                    && (GroupConfigs.isShareGroup(group) || !request.typesFilter().isEmpty())
+                    && figures.leads(group, 0)
                     && catalog.allows(Needs.object(Right.VIEW, group.ref()))) {
-                GroupPartition first = new GroupFigures(door).ofLedPartition(group, 0);
-                if (first != null && passes(request.statesFilter(), state(List.of(first)))) {
+                GroupPartition first = figures.ofLedPartition(group, 0);
+                String state =
+                        first == null ? GroupState.UNKNOWN.toString() : state(List.of(first));
+                if (passes(request.statesFilter(), state)) {
                     listed.add(
                             new ListedGroup()
                                     .setGroupId(KafkaNames.topic(group.name()))
                                     .setGroupType(TYPE)
                                     .setProtocolType(TYPE)
-                                    .setGroupState(state(List.of(first))));
+                                    .setGroupState(state));
                 }
             }
         }
@@ -62,7 +67,7 @@ public final class ShareGroups {
             ShareDescriptions.Found found =
                     ShareDescriptions.find(door, new Catalog(door), id, Right.MANAGE);
             GroupInfo group = found.group();
-            if (!isKafkas(group)) {
+            if (!GroupConfigs.isShareGroup(group)) {
                 return Errors.POLICY_VIOLATION;
             }
             if (hasMembers(found.all())) {
@@ -70,7 +75,9 @@ public final class ShareGroups {
             }
             ObjectEdit edit =
                     ObjectEdit.ofGroup(view ->
-                            view.group(group.id()) == null ? null : ObjectEdit.delete(group.ref()));
+                            view.group(group.id()) == null
+                                    ? null
+                                    : ObjectEdit.delete(List.of(group.ref())));
             ObjectEdit.run(door, List.of(edit), false);
             return edit.error().error();
         } catch (ApiException e) {
@@ -84,10 +91,6 @@ public final class ShareGroups {
 
     private static boolean hasMembers(Collection<GroupPartition> partitions) {
         return partitions.stream().anyMatch(partition -> partition.getMembers() > 0);
-    }
-
-    private static boolean isKafkas(GroupInfo group) {
-        return group.meta().labels().values().containsKey(Heartbeat.LABEL);
     }
 
     private static boolean passes(List<String> filter, String value) {

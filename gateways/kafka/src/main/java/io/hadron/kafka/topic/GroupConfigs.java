@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * creates it. Once the group exists, its spec counts.
  */
 public record GroupConfigs(Map<String, String> stored) {
+    /** Marks the native groups that Kafka's members have created. */
+    public static final String SHARE_LABEL = "kafka/group";
+
     static final ConfigKeys KEYS = new ConfigKeys(GroupConfig.CONFIG_DEF.configKeys());
 
     private static final String LOCK = "share.record.lock.duration.ms";
@@ -42,6 +45,10 @@ public record GroupConfigs(Map<String, String> stored) {
     public static @Nullable GroupInfo find(MetadataView view, String group) {
         QualifiedName name = KafkaNames.stream(group);
         return name == null ? null : view.group(name);
+    }
+
+    public static boolean isShareGroup(@Nullable GroupInfo group) {
+        return group != null && group.meta().labels().values().containsKey(SHARE_LABEL);
     }
 
     public static Needs needs(Right right, String group) {

@@ -55,8 +55,8 @@ public final class ObjectEdit implements SchemaEdit {
                 "", List.of(object), ChangeSet.Options.NONE.allowing(List.of(object.ref())));
     }
 
-    public static ChangeSet delete(ObjectRef ref) {
-        return ChangeSet.deletion("", List.of(ref), ChangeSet.Options.NONE.allowing(List.of(ref)));
+    public static ChangeSet delete(List<ObjectRef> refs) {
+        return ChangeSet.deletion("", refs, ChangeSet.Options.NONE.allowing(refs));
     }
 
     /** Makes the edits that are not refused yet. Blocks. */

@@ -2,6 +2,8 @@ package io.hadron.kafka.topic;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.kafka.api.Exchange;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
@@ -166,7 +169,12 @@ final class TopicChanges {
                             : Errors.UNKNOWN_TOPIC_OR_PARTITION)
                     .exception();
         }
-        return ObjectEdit.delete(stream.ref());
+        // A group cannot outlive its stream. Native groups keep protecting theirs.
+        Stream<ObjectRef> shareGroups =
+                view.groupsOf(stream.id()).stream()
+                        .filter(GroupConfigs::isShareGroup)
+                        .map(GroupInfo::ref);
+        return ObjectEdit.delete(Stream.concat(Stream.of(stream.ref()), shareGroups).toList());
     }
 
     private static Object identity(MetadataView view, DeleteTopicState topic) {

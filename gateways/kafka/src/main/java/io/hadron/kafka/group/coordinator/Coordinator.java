@@ -2,6 +2,7 @@ package io.hadron.kafka.group.coordinator;
 
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.planner.KafkaGroupStream;
+import io.hadron.kafka.topic.GroupConfigs;
 import io.hadron.server.api.KafkaGroupHost;
 import io.hadron.server.kafka.KafkaHost;
 import java.util.List;
@@ -90,10 +91,20 @@ public final class Coordinator implements AutoCloseable {
         await(() -> topics.schemaVersion() >= version);
     }
 
-    /** Refuses a new group early, since the library keeps a group before it writes a record. */
-    public void requireRoomFor(String group) {
+    /**
+     * Refuses a new group early, since the library keeps a group before it writes a record.
+     *
+     * @param taken the error for the id of a share group
+     */
+    public void admit(String group, Errors taken) {
         Tenure tenure = tenures.get(KafkaGroupStream.partitionOf(group));
-        if (budget.isFull() && tenure != null && tenure.isActive() && !tenure.keys.has(group)) {
+        if (tenure == null || !tenure.isActive() || tenure.keys.has(group)) {
+            return;
+        }
+        if (GroupConfigs.isShareGroup(GroupConfigs.find(host.metadata(), group))) {
+            throw taken.exception(group + " is a share group; delete it, or use another group id");
+        }
+        if (budget.isFull()) {
             throw budget.refusal();
         }
     }
