@@ -6,13 +6,11 @@ import io.hadron.core.model.KafkaMarker;
 import io.hadron.core.model.ProducerEpoch;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.partition.AppendRefusal;
-import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.Memberships;
 import io.hadron.core.partition.Memberships.Membership;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.peer.KafkaEnd;
-import io.hadron.proto.wire.peer.KafkaHeld;
 import io.hadron.proto.wire.peer.KafkaTxItems;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * transactions, and appends their markers. Shard thread only.
  */
 public final class KafkaParticipant {
-    private static final int REPORT_MS = 1_000;
-
     /** A marker that a controller has asked for. */
     private record Order(KafkaMarker marker, long controller) {}
 
@@ -36,6 +32,7 @@ public final class KafkaParticipant {
     private final TransactionOutbox outbox;
     private final Memberships memberships;
     private final JoinQueue joins;
+    private final HeldReports reports;
     private final long inheritedEnd;
 
     /** The orders that the marker writer has and has not appended, by producer id. */
@@ -45,7 +42,6 @@ public final class KafkaParticipant {
     private final Set<Long> appended = new HashSet<>();
 
     private @Nullable MarkerWriter writer;
-    private boolean reporting;
     private boolean stopped;
 
     KafkaParticipant(StreamController partition, StreamServices services) {
@@ -56,6 +52,7 @@ public final class KafkaParticipant {
                 new TransactionOutbox(partition.log().group(), partition.shard(), services.post());
         this.memberships = new Memberships(partition.transactions().lastMarkers());
         this.joins = new JoinQueue(partition, memberships, outbox);
+        this.reports = new HeldReports(partition, outbox);
     }
 
     /**
@@ -124,6 +121,7 @@ public final class KafkaParticipant {
     }
 
     void received(long controller, KafkaTxItems items) {
+        items.getReceiptsList().forEach(reports::received);
         if (partition.transactions().appliedEnd() < inheritedEnd) {
             return; // a marker of an earlier term may make the items late
         }
@@ -188,40 +186,13 @@ public final class KafkaParticipant {
                 .addEnded(KafkaEnds.message(order.marker()));
     }
 
-    /**
-     * Starts to report the transactions that stay open, since a new controller may not know them.
-     */
-    void watch() {
-        if (!reporting) {
-            reporting = true;
-            long end = partition.log().endOffset();
-            partition.shard().schedule(REPORT_MS, () -> report(end));
-        }
-    }
-
-    private void report(long below) {
-        reporting = false;
-        if (stopped) {
-            return;
-        }
-        for (long id : partition.intents().transactions()) {
-            Intent first = partition.intents().firstOf(id);
-            if (first != null && TransactionIds.isKafka(id)) {
-                watch();
-                if (first.from() < below) {
-                    KafkaHeld.Builder held =
-                            KafkaHeld.newBuilder()
-                                    .setProducer(id)
-                                    .setEpoch(first.epoch())
-                                    .setFirstOffset(first.from());
-                    outbox.toController(id, message -> message.getKafkaBuilder().addHeld(held));
-                }
-            }
-        }
+    HeldReports reports() {
+        return reports;
     }
 
     void stop() {
         stopped = true;
         joins.stop();
+        reports.stop();
     }
 }

@@ -76,7 +76,7 @@ final class PartitionParticipant {
     void resume() {
         watch();
         if (partition.intents().transactions().stream().anyMatch(TransactionIds::isKafka)) {
-            kafka.watch();
+            kafka.reports().start();
         }
     }
 
@@ -85,7 +85,7 @@ final class PartitionParticipant {
         partition.intents().appended(intent);
         watch();
         if (TransactionIds.isKafka(intent.transaction())) {
-            kafka.watch();
+            kafka.reports().start();
         }
     }
 
@@ -182,7 +182,7 @@ final class PartitionParticipant {
     }
 
     int overdue() {
-        return inquiry.overdue();
+        return inquiry.overdue() + kafka.reports().overdue();
     }
 
     void stop() {

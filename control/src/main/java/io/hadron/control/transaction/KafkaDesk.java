@@ -100,6 +100,7 @@ public final class KafkaDesk {
                 .setState(TxInfo.State.OPEN)
                 .setAgeMs(leftover.ageMs())
                 .setClient("kafka")
+                .setRecords(leftover.records())
                 .addAllParticipants(names(leftover.groups(), mostParticipants))
                 .setWaitsFor("an operator: its controller has lost the outcome")
                 .build();
@@ -117,6 +118,7 @@ public final class KafkaDesk {
             return info.setState(outcome(row)).build();
         }
         return info.setAgeMs(Math.max(0, term.services().clock().wallMs() - row.startMs()))
+                .setRecords(machine.records(row))
                 .addAllParticipants(names(row.partitions().groups(), mostParticipants))
                 .build();
     }

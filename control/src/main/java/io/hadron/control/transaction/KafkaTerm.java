@@ -111,7 +111,11 @@ final class KafkaTerm {
                 machine.held(
                         group,
                         new ProducerEpoch(held.getProducer(), held.getEpoch()),
-                        held.getFirstOffset());
+                        held.getFirstOffset(),
+                        held.getRecords());
+                if (held.getWantsReceipt()) {
+                    outbox.to(group, 0).getKafkaBuilder().addReceipts(held.getProducer());
+                }
             }
         });
         items.getJoinsList().forEach(join -> join(group, join));
@@ -187,7 +191,6 @@ final class KafkaTerm {
     private void decided(ProducerRow row, KafkaEffect.Cause cause) {
         if (Objects.requireNonNull(row.last()).marker().commit()) {
             services.traffic().transactionCommitted(0, 0, 0, 0); // Produce has counted the records
-
         } else if (cause != KafkaEffect.Cause.EXPIRY) {
             services.traffic().transactionRolledBack();
         }

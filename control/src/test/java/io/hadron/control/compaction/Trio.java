@@ -69,7 +69,7 @@ import org.jspecify.annotations.Nullable;
  * Three replicas of a compacted partition with their cleaners. One thread runs all of them, and
  * time passes only on request.
  */
-final class Trio {
+public final class Trio {
     static final long GROUP = 1;
     static final Duration AFTER = Duration.ofSeconds(2);
     static final Duration TOMBSTONES = Duration.ofSeconds(10);
@@ -232,7 +232,7 @@ final class Trio {
         }
     }
 
-    Trio() {
+    public Trio() {
         List.of(1, 2, 3).forEach(this::open);
         lead(1);
     }
@@ -326,7 +326,7 @@ final class Trio {
         return Objects.requireNonNull(up.get(id));
     }
 
-    StreamController leader() {
+    public StreamController leader() {
         return node(leader).partition;
     }
 
@@ -342,7 +342,7 @@ final class Trio {
     }
 
     /** Lets time pass in fifty steps, each with the housekeeping of all nodes. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         for (int i = 0; i < 50; i++) {
             nowMs += time.toMillis() / 50;
             for (Node node : up.values()) {

@@ -62,7 +62,7 @@ public final class KafkaMachine {
     }
 
     /** Reports that a partition holds open batches from an offset on. */
-    public void held(long group, ProducerEpoch producer, long firstOffset) {
+    public void held(long group, ProducerEpoch producer, long firstOffset, long records) {
         Slot slot = slots.ofProducer(producer.id());
         if (slot != null
                 && slot.unsure
@@ -72,7 +72,11 @@ public final class KafkaMachine {
                 lifecycle.add(slot, PartitionSet.EMPTY); // starts the timeout
             }
         } else if (slot == null || !slot.row.partitions().contains(group)) {
-            leftovers.reported(producer.id(), group, firstOffset, world.nowMs());
+            leftovers.reported(producer.id(), group, firstOffset, records, world.nowMs());
+            return;
+        }
+        if (slot.row.isOpen() && slot.row.producer().equals(producer)) {
+            slot.records.put(group, records);
         }
     }
 
@@ -173,8 +177,7 @@ public final class KafkaMachine {
     public int stuck() {
         long ending =
                 lifecycle.unfinished().stream()
-                        .filter(slot ->
-                                slot.row.isEnding() && slot.decided && slot.ticks > STUCK_TICKS)
+                        .filter(slot -> slot.row.isEnding() && slot.ticks > STUCK_TICKS)
                         .count();
         return (int) ending + leftovers.all().size();
     }
@@ -187,6 +190,11 @@ public final class KafkaMachine {
     /** The partitions that have not confirmed the row's marker. */
     public List<Long> missing(ProducerRow row) {
         return List.copyOf(slot(row).missing);
+    }
+
+    /** The records of the row's unfinished transaction that partitions have reported so far. */
+    public long records(ProducerRow row) {
+        return slot(row).records.values().stream().mapToLong(Long::longValue).sum();
     }
 
     public Leftovers leftovers() {

@@ -18,21 +18,21 @@ public final class Leftovers {
     private static final long SILENCE_MS = 10_000;
 
     /** The partitions that hold leftovers of a producer id. */
-    public record Leftover(long producerId, List<Long> groups, long ageMs) {}
+    public record Leftover(long producerId, List<Long> groups, long records, long ageMs) {}
 
-    private record Report(long firstOffset, long sinceMs, long latestMs) {}
+    private record Report(long firstOffset, long records, long sinceMs, long latestMs) {}
 
     private final Map<Long, Map<Long, Report>> byProducer = new TreeMap<>();
 
-    void reported(long producerId, long group, long firstOffset, long nowMs) {
+    void reported(long producerId, long group, long firstOffset, long records, long nowMs) {
         byProducer
                 .computeIfAbsent(producerId, _ -> new TreeMap<>())
                 .merge(
                         group,
-                        new Report(firstOffset, nowMs, nowMs),
+                        new Report(firstOffset, records, nowMs, nowMs),
                         (old, next) ->
                                 old.firstOffset() == firstOffset
-                                        ? new Report(firstOffset, old.sinceMs(), nowMs)
+                                        ? new Report(firstOffset, records, old.sinceMs(), nowMs)
                                         : next);
     }
 
@@ -59,9 +59,10 @@ public final class Leftovers {
                         .mapToLong(report -> report.latestMs() - report.sinceMs())
                         .max()
                         .orElse(0);
+        long records = reports.values().stream().mapToLong(Report::records).sum();
         return ageMs < PROOF_MS
                 ? null
-                : new Leftover(producerId, List.copyOf(reports.keySet()), ageMs);
+                : new Leftover(producerId, List.copyOf(reports.keySet()), records, ageMs);
     }
 
     public List<Leftover> all() {

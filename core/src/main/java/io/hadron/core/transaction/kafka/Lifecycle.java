@@ -119,11 +119,12 @@ final class Lifecycle {
         log.afterCommit(slot, () -> effects.accept(new KafkaEffect.Decided(ended, cause)));
         if (ended.isEnding()) {
             slot.decided = false;
+            slot.ticks = 0;
             slot.missing.addAll(partitions.groups());
             slot.missing.forEach(group -> log.announce(new SendMarker(group, marker)));
             log.afterCommit(slot, () -> announce(slot));
         } else {
-            unfinished.remove(slot);
+            finish(slot);
         }
     }
 
@@ -160,10 +161,15 @@ final class Lifecycle {
         Last last = slot.last();
         Last finished = new Last(last.marker(), last.forced(), last.startMs(), PartitionSet.EMPTY);
         slots.update(slot, slot.row.with(slot.row.next(), finished, slot.row.activeMs()));
-        unfinished.remove(slot);
+        finish(slot);
         List<Slot.Parked> parked = List.copyOf(slot.parked);
         slot.parked.clear();
         parked.forEach(request -> request.ended().run());
+    }
+
+    private void finish(Slot slot) {
+        unfinished.remove(slot);
+        slot.records.clear();
     }
 
     /** Waits for the confirmations. Neither action runs before the outcome is committed. */
@@ -175,8 +181,11 @@ final class Lifecycle {
         for (Slot slot : List.copyOf(unfinished)) {
             if (slot.row.isOpen() && world.nowMs() >= slot.deadlineMs) {
                 abort(slot, Cause.TIMEOUT);
-            } else if (slot.row.isEnding() && slot.decided) {
-                repeat(slot);
+            } else if (slot.row.isEnding()) {
+                slot.ticks++;
+                if (slot.decided) {
+                    repeat(slot);
+                }
             }
         }
     }
@@ -185,7 +194,6 @@ final class Lifecycle {
         while (!slot.parked.isEmpty() && slot.parked.getFirst().untilMs() <= world.nowMs()) {
             slot.parked.removeFirst().late().run();
         }
-        slot.ticks++;
         if (slot.ticks % (slot.ticks < EAGER_TICKS ? 2 : LONGEST_TICKS) == 0) {
             PartitionSet existing = slot.row.partitions().withoutDeleted(world);
             slot.missing.removeIf(group -> !existing.contains(group));

@@ -2,8 +2,10 @@ package io.hadron.core.transaction.kafka;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The leader's state of one transactional id. Its row runs ahead of the log. */
@@ -25,11 +27,14 @@ final class Slot {
     /** Whether the outcome of the ending transaction is committed. */
     boolean decided;
 
-    /** The ticks since that commit. */
+    /** The ticks since the outcome was logged, and then since its commit. */
     int ticks;
 
     /** The partitions that have not confirmed the marker. */
     final Set<Long> missing = new TreeSet<>();
+
+    /** The records of the unfinished transaction, as each partition has last reported them. */
+    final Map<Long, Long> records = new TreeMap<>();
 
     final List<Parked> parked = new ArrayList<>(0);
 

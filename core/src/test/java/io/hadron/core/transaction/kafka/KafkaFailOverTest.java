@@ -60,11 +60,34 @@ class KafkaFailOverTest {
     @Test
     void aReportStartsTheTimeoutOfATransactionWithoutARow() {
         long number = openUnlogged();
-        rig.machine.held(7, first, 1);
+        rig.machine.held(7, first, 1, 1);
         assertThat(rig.machine.unfinished()).as("after a late report").isEmpty();
-        rig.machine.held(7, second, 3);
+        rig.machine.held(7, second, 3, 1);
         rig.pass(TIMEOUT_MS);
         assertThat(rig.settle()).contains(marker(second, number, false));
+    }
+
+    @Test
+    void reportsCountTheRecordsOfOneTransaction() {
+        openUnlogged();
+        rig.machine.held(7, second, 3, 2);
+        rig.machine.held(7, second, 3, 5);
+        rig.machine.held(8, second, 3, 1);
+        rig.machine.held(8, first, 1, 100);
+        assertThat(rig.machine.unfinished()).map(rig.machine::records).containsExactly(6L);
+        rig.call(add(rig.granted(end(second, true, 2)), 7L));
+        assertThat(rig.machine.unfinished()).map(rig.machine::records).containsExactly(0L);
+    }
+
+    @Test
+    void anOutcomeWithoutAMajorityIsStuckAfterAMinute() {
+        rig.call(add(first, 7L));
+        rig.send(end(first, true, 2));
+        for (int ms = 0; ms <= 60_000; ms += KafkaMachine.TICK_MS) {
+            assertThat(rig.machine.stuck()).isZero();
+            rig.pass(KafkaMachine.TICK_MS);
+        }
+        assertThat(rig.machine.stuck()).isOne();
     }
 
     @Test
@@ -105,10 +128,10 @@ class KafkaFailOverTest {
         if (rowLost) {
             rig.loseAllRows();
         }
-        rig.machine.held(7, second, 3);
+        rig.machine.held(7, second, 3, 1);
         assertThat(rig.machine.abort(first.id())).as("after one report").isFalse();
         rig.pass(Leftovers.PROOF_MS);
-        rig.machine.held(7, second, 3);
+        rig.machine.held(7, second, 3, 1);
         assertThat(rig.settle()).isEmpty();
         assertThat(rig.machine.abort(first.id())).isTrue();
         assertThat(rig.markers).isEmpty();
