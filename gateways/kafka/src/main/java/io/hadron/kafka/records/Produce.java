@@ -290,8 +290,10 @@ final class Produce {
 
         private Errors forClient(Errors error) {
             return switch (error) {
+                // Only version 2 starts each transaction at sequence 0.
                 case UNKNOWN_PRODUCER_ID ->
-                        request.transactionalId() != null || firstBatches.isMissing(key())
+                        (request.transactionalId() != null && addsPartitions())
+                                        || firstBatches.isMissing(key())
                                 ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
                                 : error;
                 case INVALID_TXN_STATE ->

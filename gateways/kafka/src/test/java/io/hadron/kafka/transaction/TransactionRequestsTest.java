@@ -146,6 +146,19 @@ class TransactionRequestsTest {
     }
 
     @Test
+    void aProducerThatThePartitionHasForgottenAbortsAndGoesOn() {
+        RawProducer producer = producer(id, 1).started();
+        commit(producer, "old");
+        node.hadron().admin().delete(List.of(new ObjectRef("Stream", "default", topic)), true);
+        node.apply("{kind: Stream, metadata: {name: " + topic + "}, spec: {partitions: 1}}");
+        producer.add(topic, 0);
+        assertThat(producer.produce(topic, 0, "refused")).isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
+        assertThat(producer.end(false)).isEqualTo(Errors.NONE);
+        commit(producer.started(), "new");
+        assertThat(read(1)).containsExactly("new");
+    }
+
+    @Test
     void anOperatorListsAndAborts() {
         var admin = node.hadron().admin();
         RawProducer producer = producer(id + "\n", 2).started();
@@ -155,6 +168,7 @@ class TransactionRequestsTest {
         assertThat(admin.transaction(name).client()).isEqualTo("kafka:" + id + "?");
         assertThat(admin.transaction(name).participants())
                 .containsExactly("default/" + topic + "/0");
+        TestCluster.until(() -> admin.transaction(name).records() == 1);
         assertThat(admin.trim(topic, 0, Long.MAX_VALUE)).as("the low mark").isLessThanOrEqualTo(1);
         assertThat(admin.abortTransaction(name).state())
                 .isEqualTo(TransactionInfo.Phase.ROLLED_BACK);
