@@ -51,7 +51,7 @@ public final class LauncherCommands {
 
     @Command(
             name = "compat",
-            description = "Test a rolling upgrade from a released version under load, and back.")
+            description = "Test a rolling upgrade and back; compat kafka tests Kafka's clients.")
     public static final class Compat extends Elsewhere {}
 
     @Command(
