@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Hands out the keys 0, 1, 2 and so on until it is stopped, so that every kill comes in mid-work.
  */
 final class Feed implements AutoCloseable {
-    private static final Duration PACE = Duration.ofMillis(40);
+    private static final Duration PACE = Duration.ofMillis(100);
 
     /** Where the keys go. */
     interface Target {
