@@ -27,7 +27,6 @@ import io.hadron.server.peer.NettyPeerNetwork;
 import io.hadron.server.peer.PeerSelf;
 import io.hadron.server.request.Dispatcher;
 import io.hadron.storage.Store;
-import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -138,7 +137,9 @@ public final class HadronNode implements AutoCloseable {
     private void openAdminPort() throws NodeStartException {
         if (config.admin().enabled()) {
             AdminPages pages = new AdminPages(() -> readiness.get(), metrics::scrape, access);
-            admin = openPort(() -> http.open(ports, pages, metrics), "admin.port (--http-port)");
+            admin =
+                    parts.openPort(
+                            () -> http.open(ports, pages, metrics), "admin.port (--http-port)");
         }
     }
 
@@ -230,7 +231,7 @@ public final class HadronNode implements AutoCloseable {
                 new NetworkContext(
                         config, greeting, gate, metrics.network(), files.connections(config));
         network =
-                openPort(
+                parts.openPort(
                         () -> NetworkServer.start(ports, context, storage.buffers()),
                         "listen.port (--port)");
         parts.undoWith(groups.director()::close);
@@ -244,7 +245,7 @@ public final class HadronNode implements AutoCloseable {
             var host = new NodeKafkaHost(config, identity, api, watch, buffers, metrics);
             var factory = KafkaStart.findFactory();
             kafka =
-                    openPort(
+                    parts.openPort(
                             () ->
                                     new KafkaStart(
                                             host, factory, network().openKafka(ports, buffers)),
@@ -260,7 +261,7 @@ public final class HadronNode implements AutoCloseable {
             starting.checkSecret(controller.metadata());
             return null;
         }
-        return openPort(
+        return parts.openPort(
                 () ->
                         NettyPeerNetwork.bind(
                                 ports,
@@ -379,23 +380,6 @@ public final class HadronNode implements AutoCloseable {
     private void waitsFor(String what) {
         Readiness now = Readiness.waitingFor(what);
         readiness = () -> now;
-    }
-
-    /** Opens a port. */
-    @FunctionalInterface
-    private interface PortOpening<T> {
-        T open() throws IOException;
-    }
-
-    private <T extends AutoCloseable> T openPort(PortOpening<T> port, String setting)
-            throws NodeStartException {
-        try {
-            return parts.add(port.open());
-        } catch (IOException e) {
-            throw new NodeStartException(
-                    String.valueOf(e.getMessage()),
-                    "Stop what uses the port, or set " + setting + ".");
-        }
     }
 
     // ------------------------------------------------------------------ views

@@ -1,5 +1,6 @@
 package io.hadron.server.node;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -15,6 +16,23 @@ final class StartedParts implements AutoCloseable {
     <T extends AutoCloseable> T add(T part) {
         parts.push(part);
         return part;
+    }
+
+    /** Opens a port. */
+    @FunctionalInterface
+    interface PortOpening<T> {
+        T open() throws IOException;
+    }
+
+    <T extends AutoCloseable> T openPort(PortOpening<T> port, String setting)
+            throws NodeStartException {
+        try {
+            return add(port.open());
+        } catch (IOException e) {
+            throw new NodeStartException(
+                    String.valueOf(e.getMessage()),
+                    "Stop what uses the port, or set " + setting + ".");
+        }
     }
 
     /** Adds an action that undoes a step of the start. */
