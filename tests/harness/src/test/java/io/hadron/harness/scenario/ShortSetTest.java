@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -24,11 +25,23 @@ class ShortSetTest {
     /** This fail-over runs with TLS and tokens. F06, F26 and F76 are plain ones. */
     private static final String SECURED = "F61";
 
+    private static final List<String> LONG = List.of("F06", "F104");
+
     @TempDir private Path work;
 
     @TestFactory
     Stream<DynamicTest> holds() {
-        return Catalog.SHORT.stream().map(id -> DynamicTest.dynamicTest(id, () -> play(id)));
+        return tests(Catalog.SHORT.stream().filter(id -> !LONG.contains(id)));
+    }
+
+    @TestFactory
+    @Tag("campaign")
+    Stream<DynamicTest> holdsInTheLongScenarios() {
+        return tests(LONG.stream());
+    }
+
+    private Stream<DynamicTest> tests(Stream<String> ids) {
+        return ids.map(id -> DynamicTest.dynamicTest(id, () -> play(id)));
     }
 
     private void play(String id) throws Exception {

@@ -70,6 +70,7 @@ class JoinTest {
 
     /** The same directory is the same node, however often it begins. */
     @Test
+    @Tag("campaign")
     void aJoinThatDiedIsTakenUpAgain() throws Exception {
         try (RealCluster cluster = RealCluster.start(folder, 1)) {
             for (String file : List.of("node.properties", "store/identity", "controller/raft")) {
@@ -132,6 +133,7 @@ class JoinTest {
 
     /** As with the defaults on two machines, where each is its own 127.0.0.1:7490. */
     @Test
+    @Tag("campaign")
     void aNodeThatIsLookedForWhereAnotherOneIsHarmsNobody() throws Exception {
         try (RealCluster cluster = RealCluster.start(folder, 1)) {
             String taken = "127.0.0.1:" + cluster.node(1).setting("HADRON_CONTROLLER_PORT");
@@ -158,6 +160,7 @@ class JoinTest {
 
     /** The new node would wait for the controller where it is not. */
     @Test
+    @Tag("campaign")
     void aNodeWhosePortChangesTakesInNobody() throws Exception {
         try (RealCluster cluster = new RealCluster(folder)) {
             RealNode first = cluster.add().set("HADRON_CONTROLLER_PORT", "0").start();
@@ -171,6 +174,7 @@ class JoinTest {
 
     /** Its part of the controller would vote with a log that lacks what it has voted for. */
     @Test
+    @Tag("campaign")
     void anOldCopyOfAVoterIsRefusedBeforeItsControllerStarts() throws Exception {
         try (RealCluster cluster = RealCluster.start(folder, 3)) {
             cluster.awaitVoters(3);
