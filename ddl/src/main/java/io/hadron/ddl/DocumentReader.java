@@ -159,7 +159,12 @@ final class DocumentReader {
                                         ? null
                                         : Names.namespaceProblem(text));
         metadata.text("namespace");
-        Optional<String> own = checkedName("name", name, metadata, kind == Kind.STREAM ? Names::streamProblem : Names::objectProblem);
+        Optional<String> own =
+                checkedName(
+                        "name",
+                        name,
+                        metadata,
+                        kind == Kind.STREAM ? Names::streamProblem : Names::objectProblem);
         return namespace.flatMap(in -> own.map(text -> new ObjectRef(kind, in, text)));
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 interface ValueRule {
     ValueRule TEXT = text -> require(!text.isBlank(), "is empty");
     ValueRule NAME = ObjectName::plain;
-ValueRule STREAM = ObjectName::ofStream;
+    ValueRule STREAM = ObjectName::ofStream;
 
     /** Throws IllegalArgumentException with a description of the error. */
     void check(String text);

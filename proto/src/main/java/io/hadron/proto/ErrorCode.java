@@ -130,7 +130,8 @@ public enum ErrorCode {
             105,
             Kind.FINAL,
             "A name breaks the naming rules.",
-            "Namespaces: 1-63 of a-z 0-9 -, no hyphen at an end. Others: 1-100 of a-z A-Z 0-9 - _" + " . (streams: 1-249)"),
+            "Namespaces: 1-63 of a-z 0-9 -, no hyphen at an end. Others: 1-100 of a-z A-Z 0-9 - _"
+                    + " . (streams: 1-249)"),
     INVALID_DDL(
             106,
             Kind.FINAL,

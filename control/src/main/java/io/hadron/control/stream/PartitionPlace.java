@@ -22,6 +22,8 @@ public record PartitionPlace(ObjectId stream, QualifiedName name, int index) {
         return name.equals(TransactionStream.NAME);
     }
 
-/** Whether the partition is the log of a coordinator of Kafka's groups. */
-public boolean holdsKafkaGroups() { return name.equals(KafkaGroupStream.NAME); }
+    /** Whether the partition is the log of a coordinator of Kafka's groups. */
+    public boolean holdsKafkaGroups() {
+        return name.equals(KafkaGroupStream.NAME);
+    }
 }

@@ -32,7 +32,10 @@ public final class KafkaNames {
 
     /** Returns the shortest text that {@link #split} turns into these parts. */
     public static String join(NamespaceName namespace, String name) {
-        boolean plain = namespace.equals(NamespaceName.DEFAULT) && split(name).name().equals(name) && !isSystem(name);
+        boolean plain =
+                namespace.equals(NamespaceName.DEFAULT)
+                        && split(name).name().equals(name)
+                        && !isSystem(name);
         return plain ? name : namespace + SEPARATOR + name;
     }
 
@@ -44,7 +47,9 @@ public final class KafkaNames {
     /** Returns the stream of a topic, or null if the name has a {@linkplain #problem problem}. */
     public static @Nullable QualifiedName stream(String topic) {
         Scoped parts = split(topic);
-        return problem(topic, parts) == null ? new QualifiedName(parts.namespace(), new ObjectName(parts.name())) : null;
+        return problem(topic, parts) == null
+                ? new QualifiedName(parts.namespace(), new ObjectName(parts.name()))
+                : null;
     }
 
     /** Returns the error in a topic name, or null if the name is valid. */
@@ -70,6 +75,8 @@ public final class KafkaNames {
         if (problem != null) {
             return problem;
         }
-        return join(parts.namespace(), parts.name()).equals(topic) ? null : "write it without the prefix " + NamespaceName.DEFAULT + SEPARATOR;
+        return join(parts.namespace(), parts.name()).equals(topic)
+                ? null
+                : "write it without the prefix " + NamespaceName.DEFAULT + SEPARATOR;
     }
 }

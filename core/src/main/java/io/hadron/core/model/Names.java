@@ -38,12 +38,17 @@ public final class Names {
     }
 
     /** Returns the error in the name of a stream, or null if the name is valid. */
-public static @Nullable String streamProblem(String name) { return problem(name, MAX_STREAM); }
+    public static @Nullable String streamProblem(String name) {
+        return problem(name, MAX_STREAM);
+    }
 
-/** Returns the error in the name of any other object, or null if the name is valid. */
-public static @Nullable String objectProblem(String name) { return problem(name, MAX_LONG); }
+    /** Returns the error in the name of any other object, or null if the name is valid. */
+    public static @Nullable String objectProblem(String name) {
+        return problem(name, MAX_LONG);
+    }
 
-private static @Nullable String problem(String name, int max) { String length = lengthProblem(name, max);
+    private static @Nullable String problem(String name, int max) {
+        String length = lengthProblem(name, max);
         if (length != null) {
             return length;
         }

@@ -15,10 +15,15 @@ public record ObjectName(String value) implements Comparable<ObjectName> {
 
     /** Returns a name that a user may choose, or put into a document. */
     public static ObjectName plain(String value) {
-        check(value, Names.objectProblem(value)); return new ObjectName(value); }
+        check(value, Names.objectProblem(value));
+        return new ObjectName(value);
+    }
 
-/** Returns a name that a user may choose for a stream. */
-public static ObjectName ofStream(String value) { check(value, Names.streamProblem(value)); return new ObjectName(value); }
+    /** Returns a name that a user may choose for a stream. */
+    public static ObjectName ofStream(String value) {
+        check(value, Names.streamProblem(value));
+        return new ObjectName(value);
+    }
 
     public boolean isOwned() {
         return value.indexOf('~') >= 0;

@@ -26,7 +26,8 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
             name = ObjectName.plain(name).value();
         } else {
             namespace = new NamespaceName(namespace).value();
-            boolean wide = kind == Kind.STREAM || (kind == Kind.GROUP && Owned.isOwned(name)); name = (wide ? new ObjectName(name) : ObjectName.plain(name)).value();
+            boolean wide = kind == Kind.STREAM || (kind == Kind.GROUP && Owned.isOwned(name));
+            name = (wide ? new ObjectName(name) : ObjectName.plain(name)).value();
         }
     }
 

@@ -1,17 +1,16 @@
 package io.hadron.server.api;
 
-import java.util.function.Function;
-import io.hadron.core.cluster.planner.KafkaGroupStream;
-import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.planner.KafkaGroupStream;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.SystemDocuments;
 import io.hadron.core.cluster.planner.SystemStreams;
+import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
@@ -21,6 +20,7 @@ import io.hadron.proto.wire.MetadataRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Creates the system streams when a client names one, or a writer needs them. Blocks. */
@@ -99,24 +99,25 @@ public final class SystemStreamUse {
         }
         // Outside the lock: without a cluster controller all callers fail side by side.
         requireLevel(fresh.fresh(), "the streams events, audit and metrics", FeatureLevel.ACCESS);
-create(SystemStreams.READABLE, SystemStreams::creation);
-}
+        create(SystemStreams.READABLE, SystemStreams::creation);
+    }
 
-/** Creates the stream of the transaction controllers, unless it exists. */
-public void createTransactions() throws RequestFailure, InterruptedException {
-requireLevel(fresh.fresh(), "transactions", FeatureLevel.TRANSACTIONS);
-create(List.of(TransactionStream.NAME), TransactionStream::creation);
-}
+    /** Creates the stream of the transaction controllers, unless it exists. */
+    public void createTransactions() throws RequestFailure, InterruptedException {
+        requireLevel(fresh.fresh(), "transactions", FeatureLevel.TRANSACTIONS);
+        create(List.of(TransactionStream.NAME), TransactionStream::creation);
+    }
 
-/** Creates the stream of Kafka's groups, unless it exists. */
-public void createKafkaGroups() throws RequestFailure, InterruptedException {
-requireLevel(fresh.fresh(), "Kafka's groups", FeatureLevel.KAFKA);
-create(List.of(KafkaGroupStream.NAME), KafkaGroupStream::creation);
-}
+    /** Creates the stream of Kafka's groups, unless it exists. */
+    public void createKafkaGroups() throws RequestFailure, InterruptedException {
+        requireLevel(fresh.fresh(), "Kafka's groups", FeatureLevel.KAFKA);
+        create(List.of(KafkaGroupStream.NAME), KafkaGroupStream::creation);
+    }
 
-/** Creates streams in one change, and waits a while for their leaders. */
-private void create(List<QualifiedName> streams, Function<MetadataView, ChangeSet> creation) throws RequestFailure, InterruptedException {
-creating.lockInterruptibly();
+    /** Creates streams in one change, and waits a while for their leaders. */
+    private void create(List<QualifiedName> streams, Function<MetadataView, ChangeSet> creation)
+            throws RequestFailure, InterruptedException {
+        creating.lockInterruptibly();
         try {
             String problem = "";
             MetadataView view = metadata.get();
@@ -135,7 +136,8 @@ creating.lockInterruptibly();
     }
 
     /** Returns the problem of the attempt; empty if it had none. */
-    private String submit(MetadataView view, ChangeSet creation) throws RequestFailure, InterruptedException {
+    private String submit(MetadataView view, ChangeSet creation)
+            throws RequestFailure, InterruptedException {
         // Writers repeat the attempt, and a refused command would fill the controller's log.
         var problems = Planner.plan(view, creation).problems();
         if (!problems.isEmpty()) {

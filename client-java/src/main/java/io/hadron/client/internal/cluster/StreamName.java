@@ -11,8 +11,8 @@ import io.hadron.proto.ErrorCode;
 public record StreamName(String namespace, String name) {
     private static final String DEFAULT_NAMESPACE = "default";
 
-/** A namespace, a slash and the longest name of a stream. */
-private static final int MAX_LENGTH = 63 + 1 + 249;
+    /** A namespace, a slash and the longest name of a stream. */
+    private static final int MAX_LENGTH = 63 + 1 + 249;
 
     /**
      * Parses {@code namespace/name}, or {@code name} in the namespace {@code default}.
@@ -32,7 +32,9 @@ private static final int MAX_LENGTH = 63 + 1 + 249;
             throw Failures.of(
                     ErrorCode.INVALID_NAME,
                     "\""
-                            + (text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text)
+                            + (text.length() > MAX_LENGTH
+                                    ? text.substring(0, MAX_LENGTH) + "..."
+                                    : text)
                             + "\" is"
                             + " not a name of the form namespace/name");
         }

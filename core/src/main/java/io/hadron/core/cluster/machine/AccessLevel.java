@@ -1,6 +1,5 @@
 package io.hadron.core.cluster.machine;
 
-import io.hadron.core.cluster.planner.LongNames;
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -8,6 +7,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
+import io.hadron.core.cluster.planner.LongNames;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;
@@ -23,7 +23,9 @@ public final class AccessLevel {
     private AccessLevel() {}
 
     public static boolean isTooNew(MetadataView view, MetadataCommand command) {
-        if (isEarlyWork(view, command) || (command instanceof MetadataCommand.ApplyChangeSet named && !LongNames.problems(view, named.changes()).isEmpty())) {
+        if (isEarlyWork(view, command)
+                || (command instanceof MetadataCommand.ApplyChangeSet named
+                        && !LongNames.problems(view, named.changes()).isEmpty())) {
             return true;
         }
         return view.featureLevel() < FeatureLevel.ACCESS

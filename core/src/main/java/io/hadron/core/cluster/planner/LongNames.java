@@ -28,36 +28,62 @@ public final class LongNames {
         if (view.featureLevel() >= FeatureLevel.KAFKA) {
             return List.of();
         }
-        Stream<Problem> documents = changes.objects().stream()
-                .filter(object -> streamsOf(object).anyMatch(LongNames::isLong))
-                .map(object -> problem(object.ref(), object.origin().place()));
-        Stream<Problem> references = Stream.concat(changes.deletes().stream(), changes.options().allowDataLoss().stream())
-                .filter(ref -> isLong(ref.name()))
-                .map(ref -> problem(ref, Place.NONE));
+        Stream<Problem> documents =
+                changes.objects().stream()
+                        .filter(object -> streamsOf(object).anyMatch(LongNames::isLong))
+                        .map(object -> problem(object.ref(), object.origin().place()));
+        Stream<Problem> references =
+                Stream.concat(
+                                changes.deletes().stream(),
+                                changes.options().allowDataLoss().stream())
+                        .filter(ref -> isLong(ref.name()))
+                        .map(ref -> problem(ref, Place.NONE));
         return Stream.concat(documents, references).distinct().toList();
     }
 
     private static Stream<String> streamsOf(DesiredObject object) {
         return switch (object) {
             case DesiredObject.DesiredStream stream -> Stream.of(stream.ref().name());
-            case DesiredObject.DesiredGroup group -> Stream.concat(Stream.of(group.spec().stream()), Stream.ofNullable(group.spec().deadLetter())).map(ObjectName::value);
-            case DesiredObject.DesiredPipeline pipeline -> Stream.concat(Stream.of(pipeline.spec().input()), pipeline.spec().targets(pipeline.name()).stream().map(QualifiedName::name)).map(ObjectName::value);
-            case DesiredObject.DesiredWork work -> Stream.concat(Stream.ofNullable(work.spec().reads()), Stream.ofNullable(work.spec().output()));
-            case DesiredObject.DesiredRole role -> role.spec().allow().stream().flatMap(LongNames::namesOf);
+            case DesiredObject.DesiredGroup group ->
+                    Stream.concat(
+                                    Stream.of(group.spec().stream()),
+                                    Stream.ofNullable(group.spec().deadLetter()))
+                            .map(ObjectName::value);
+            case DesiredObject.DesiredPipeline pipeline ->
+                    Stream.concat(
+                                    Stream.of(pipeline.spec().input()),
+                                    pipeline.spec().targets(pipeline.name()).stream()
+                                            .map(QualifiedName::name))
+                            .map(ObjectName::value);
+            case DesiredObject.DesiredWork work ->
+                    Stream.concat(
+                            Stream.ofNullable(work.spec().reads()),
+                            Stream.ofNullable(work.spec().output()));
+            case DesiredObject.DesiredRole role ->
+                    role.spec().allow().stream().flatMap(LongNames::namesOf);
             case DesiredObject.DesiredNamespace _, DesiredObject.DesiredIssuer _ -> Stream.empty();
         };
     }
 
     private static Stream<String> namesOf(RoleSpec.Rule rule) {
-return rule.patterns().keySet().stream().filter(verb -> !verb.isOnTopics() && verb != RoleSpec.Verb.STAGES).flatMap(verb -> rule.of(verb).stream()); }
+        return rule.patterns().keySet().stream()
+                .filter(verb -> !verb.isOnTopics() && verb != RoleSpec.Verb.STAGES)
+                .flatMap(verb -> rule.of(verb).stream());
+    }
 
-private static boolean isLong(String name) {
+    private static boolean isLong(String name) {
         return name.length() > Names.MAX_LONG && !Owned.isOwned(name);
     }
 
     private static Problem problem(ObjectRef ref, Place place) {
-        return new Problem(ProblemCode.NOT_AVAILABLE_YET, place,
-                ref + ": a name of more than " + Names.MAX_LONG + " characters needs feature level " + FeatureLevel.KAFKA,
+        return new Problem(
+                ProblemCode.NOT_AVAILABLE_YET,
+                place,
+                ref
+                        + ": a name of more than "
+                        + Names.MAX_LONG
+                        + " characters needs feature level "
+                        + FeatureLevel.KAFKA,
                 "raise the level with: hadron cluster upgrade");
     }
 }

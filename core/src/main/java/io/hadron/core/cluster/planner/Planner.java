@@ -62,7 +62,8 @@ public final class Planner {
                     "apply them in parts");
             return result();
         }
-        checkBase(); problems.addAll(LongNames.problems(state, changes));
+        checkBase();
+        problems.addAll(LongNames.problems(state, changes));
         planObjects();
         planDeletes();
         new Relations(state, planned, assumed, problems).check();

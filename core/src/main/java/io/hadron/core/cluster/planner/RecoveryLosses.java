@@ -25,8 +25,11 @@ public final class RecoveryLosses {
                             + leader
                             + " does not hold count as rolled back, and a part of such a transaction may remain");
         } else if (stream.name().equals(KafkaGroupStream.NAME)) {
-losses.add("Kafka's groups go back to the offsets that node " + leader + " holds; a consumer without an offset follows its auto.offset.reset");
-} else {
+            losses.add(
+                    "Kafka's groups go back to the offsets that node "
+                            + leader
+                            + " holds; a consumer without an offset follows its auto.offset.reset");
+        } else {
             losses.add(
                     "records that node "
                             + leader

@@ -36,7 +36,7 @@ public final class SystemStreams {
     public static final QualifiedName AUDIT = name("audit");
     public static final QualifiedName METRICS = name("metrics");
     static final QualifiedName TRANSACTIONS = name("transactions");
- static final QualifiedName KAFKA_GROUPS = name("kafka-groups");
+    static final QualifiedName KAFKA_GROUPS = name("kafka-groups");
 
     /** The streams with records for clients. They are created together. */
     public static final List<QualifiedName> READABLE = List.of(EVENTS, AUDIT, METRICS);
