@@ -223,6 +223,9 @@ final class DeadLetterPublisher {
                     TRANSACTION_NOT_SUPPORTED,
                     OUT_OF_ORDER_SEQUENCE,
                     UNKNOWN_PRODUCER,
+                    UNKNOWN_TRANSACTIONAL_ID,
+                    NOT_IN_TRANSACTION,
+                    TRANSACTION_ENDING,
                     PARTITIONS_CHANGED ->
                     later(letter, failure);
         }
