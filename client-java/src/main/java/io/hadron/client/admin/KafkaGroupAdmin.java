@@ -36,7 +36,7 @@ public interface KafkaGroupAdmin {
     /**
      * Returns a group with its members and its lag.
      *
-     * @throws HadronException.NotFound if the group does not exist
+     * @throws io.hadron.client.HadronException.NotFound if the group does not exist
      */
     KafkaGroupInfo describe(String id);
 
@@ -46,14 +46,16 @@ public interface KafkaGroupAdmin {
     /**
      * Replaces committed offsets, all or none.
      *
-     * @throws HadronException with the code {@code IN_USE} if the group has members
+     * @throws io.hadron.client.HadronException with the code {@code IN_USE} if the group has
+     *     members
      */
     KafkaGroupInfo seek(String id, Move move);
 
     /**
      * Deletes a group and its offsets.
      *
-     * @throws HadronException with the code {@code IN_USE} if the group has members
+     * @throws io.hadron.client.HadronException with the code {@code IN_USE} if the group has
+     *     members
      */
     void delete(String id);
 }
