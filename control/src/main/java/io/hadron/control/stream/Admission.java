@@ -49,12 +49,34 @@ final class Admission {
     }
 
     void admit(ProduceCall call) {
-        KafkaParticipant kafka = call.batch().isKafkaIntent() ? partition.kafka() : null;
+        KafkaParticipant kafka;
+        try {
+            kafka = call.batch().isKafkaIntent() ? partition.kafka() : null;
+        } catch (RuntimeException e) {
+            tripped(call, e);
+            return;
+        }
         if (kafka == null) {
             admitNow(call);
-        } else {
-            kafka.produce(call, this::admitNow);
+            return;
         }
+        try {
+            kafka.produce(call, this::admitNow);
+        } catch (RuntimeException e) {
+            // The log or the queue of joins may own the batch already.
+            partition.log().defect(e);
+        }
+    }
+
+    /** Any other request could trigger the defect again, so the group stops. */
+    private void tripped(ProduceCall call, RuntimeException e) {
+        call.release().run();
+        call.answer()
+                .failed(
+                        Failures.of(
+                                ErrorCode.INTERNAL,
+                                partition.place() + ": the batch caused an internal error: " + e));
+        partition.log().defect(e);
     }
 
     private void admitNow(ProduceCall call) {
@@ -84,16 +106,7 @@ final class Admission {
                 ids.addTo(known.index(), appended.baseOffset(), clock.wallMs());
             }
         } catch (RuntimeException e) {
-            // Any other request could trigger the defect again, so the group stops.
-            call.release().run();
-            call.answer()
-                    .failed(
-                            Failures.of(
-                                    ErrorCode.INTERNAL,
-                                    partition.place()
-                                            + ": the batch caused an internal error: "
-                                            + e));
-            log.defect(e);
+            tripped(call, e);
             return;
         }
         switch (outcome) {
