@@ -156,7 +156,17 @@ public final class CoordinatorLog implements PartitionListener {
      * Appends the marker that the owner was asked for. Returns the new end, or {@link #REFUSED}.
      */
     public long appendMarker(long producerId) {
-        return mayAppend() && transactions.appendMarker(producerId) >= 0 ? ++end : REFUSED;
+        boolean mixed = transactions.commitDropsLeftovers(producerId);
+        if (!mayAppend() || transactions.appendMarker(producerId) < 0) {
+            return REFUSED;
+        }
+        if (mixed) {
+            // The coordinator would commit the offsets of all epochs, so it must load the log
+            // again.
+            close();
+            return REFUSED;
+        }
+        return ++end;
     }
 
     /**

@@ -180,6 +180,15 @@ public final class KafkaParticipant {
                         });
     }
 
+    /** Whether the producer's due marker is a commit that drops open batches of another epoch. */
+    boolean commitDropsLeftovers(long producerId) {
+        Order order = handedOver.get(producerId);
+        return order != null
+                && order.marker().commit()
+                && partition.intents().openOf(producerId).stream()
+                        .anyMatch(open -> open.epoch() != order.marker().producer().epoch());
+    }
+
     private void confirm(Order order) {
         outbox.to(order.controller(), 0)
                 .getKafkaBuilder()
