@@ -14,6 +14,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -279,7 +280,12 @@ class DiscoveryTest {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         for (Handler handler : handlers) {
             handler.handle(
-                    fake(Delivery.class, (decode, codec) -> ((Codec<?>) codec[0]).decode(bytes)));
+                    fake(
+                            Delivery.class,
+                            (method, codec) ->
+                                    method.getName().equals("valueBuffer")
+                                            ? ByteBuffer.wrap(bytes)
+                                            : ((Codec<?>) codec[0]).decode(bytes)));
         }
         return CALLS;
     }
