@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("campaign")
 class KafkaGroupPageTest extends BrowserTest {
     private static final String ID = "billing/<b>eu</b> #1";
     private static final String NAME = "default/kafka:" + ID;

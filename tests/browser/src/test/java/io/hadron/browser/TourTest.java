@@ -71,8 +71,8 @@ class TourTest extends BrowserTest {
         assertThat(flaws).isEmpty();
         String routes = page.request().get(node().base() + "/console/shell/routes.js").text();
         assertThat(Pattern.compile("import\\('\\.\\./pages").matcher(routes).results())
-                .as("the console's pages")
-                .hasSameSizeAs(PAGES);
+                .as("the console's pages, with the one that KafkaGroupPageTest looks at")
+                .hasSize(PAGES.size() + 1);
     }
 
     @Test
