@@ -214,6 +214,7 @@ class BadInputTest extends BadInputNode {
 
     @Test
     void ddlThatIsWrong() {
+        int streams = client.admin().get("Stream", "default", "").size();
         HadronException.InvalidDdl e =
                 catchThrowableOfType(
                         HadronException.InvalidDdl.class,
@@ -244,7 +245,7 @@ class BadInputTest extends BadInputNode {
                                 kind: Stream
                                 metadata: {name: c}
                                 """));
-        assertThat(client.admin().get("Stream", "default", "")).hasSize(2);
+        assertThat(client.admin().get("Stream", "default", "")).hasSize(streams);
     }
 
     // ------------------------------------------------------------------ requests
