@@ -161,9 +161,7 @@ final class PartitionTables {
             machine.evictProducers(clock.millis(), PRODUCERS_EXPIRED_PER_CHECK);
         }
 
-        transactions
-                .lastMarkers()
-                .expire(clock.millis(), full, transactions.intents().transactions()::contains);
+        transactions.expireMarkers(full);
         expireIds();
         checkpoint();
         transactions.evict();

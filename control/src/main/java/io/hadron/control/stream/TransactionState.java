@@ -52,7 +52,7 @@ public final class TransactionState {
     private final Consumer<Intent> onDecided;
     private final StreamClock clock;
     private final IntentTable intents;
-    private final LastMarkers lastMarkers = new LastMarkers(new Rows(LAST_MARKERS));
+    private @Nullable LastMarkers lastMarkers;
     private final @Nullable DecisionTable decisions;
     private final @Nullable RowTable kafkaRows;
     private final Deque<Uncommitted> uncommitted = new ArrayDeque<>(1);
@@ -100,7 +100,7 @@ public final class TransactionState {
                             case DROPPED -> dropped.restore(number, value, onDisk);
                             case MARKERS -> markers.restore(number, value, onDisk);
                             case COMMITTED -> committed.restore(number, value, onDisk);
-                            case LAST_MARKERS -> lastMarkers.restore(value, clock.millis());
+                            case LAST_MARKERS -> lastMarkers().restore(value, clock.millis());
                             case KAFKA_ROWS -> kafkaRows().restore(number, value);
                             case DECISIONS -> decisions().restore(value);
                             default ->
@@ -124,8 +124,18 @@ public final class TransactionState {
         return intents;
     }
 
+    /** Made at first use, since most partitions have no Kafka transactions. */
     public LastMarkers lastMarkers() {
+        if (lastMarkers == null) {
+            lastMarkers = new LastMarkers(new Rows(LAST_MARKERS));
+        }
         return lastMarkers;
+    }
+
+    void expireMarkers(boolean heapFull) {
+        if (lastMarkers != null) {
+            lastMarkers.expire(clock.millis(), heapFull, intents().transactions()::contains);
+        }
     }
 
     /** The state of the transaction controller whose log this is. */
@@ -140,7 +150,8 @@ public final class TransactionState {
 
     /** Estimates the heap for the state of Kafka's transactional producers. */
     long kafkaBytes() {
-        return lastMarkers.heapBytes() + (kafkaRows == null ? 0 : kafkaRows.heapBytes());
+        return (lastMarkers == null ? 0 : lastMarkers.heapBytes())
+                + (kafkaRows == null ? 0 : kafkaRows.heapBytes());
     }
 
     private <T> T ofController(@Nullable T table) {
@@ -263,7 +274,7 @@ public final class TransactionState {
         return new Uncommitted(
                 offset,
                 () -> {
-                    lastMarkers.committed(marker, clock.millis());
+                    lastMarkers().committed(marker, clock.millis());
                     intents.marked(offset, marker).forEach(onDecided);
                     then.run();
                 });
@@ -309,7 +320,9 @@ public final class TransactionState {
     /** Writes the changes. The caller stores {@link #appliedEnd} in the same write. */
     void store() {
         intents.store(appliedEnd);
-        lastMarkers.store();
+        if (lastMarkers != null) {
+            lastMarkers.store();
+        }
         if (decisions != null) {
             decisions.store();
             kafkaRows().store();
