@@ -34,7 +34,7 @@ public final class IntentTable {
     private final PagedBits markers;
     private final TreeMap<Long, Intent> open = new TreeMap<>();
     private final TreeMap<Long, Intent> undecided = new TreeMap<>();
-    private final TreeMap<Long, Set<Intent>> byTransaction = new TreeMap<>();
+    private SortedMap<Long, Set<Intent>> byTransaction = Collections.emptySortedMap();
 
     /** Base offsets of the ended intents that the stored table still contains. */
     private final List<Long> ended = new ArrayList<>();
@@ -74,6 +74,9 @@ public final class IntentTable {
         Invariant.check(
                 open.put(intent.from(), intent) == null, "two intents at offset %d", intent.from());
         undecided.put(intent.from(), intent);
+        if (byTransaction.isEmpty()) {
+            byTransaction = new TreeMap<>(); // most partitions never need one
+        }
         byTransaction.computeIfAbsent(intent.transaction(), _ -> new LinkedHashSet<>()).add(intent);
     }
 
