@@ -158,16 +158,25 @@ final class PayloadFiles implements AutoCloseable {
         return drops.get();
     }
 
-    /** Deletes a file that contains only deleted batches. */
-    void drop(PayloadFile file) throws RocksDBException, IOException {
+    /**
+     * Deletes a file that contains only deleted batches.
+     *
+     * @param hurry whether free space matters more than the latency of syncs
+     */
+    void drop(PayloadFile file, boolean hurry) throws RocksDBException, IOException {
         table.delete(file.number());
         drops.incrementAndGet();
         sealed.remove(file.number());
-        Files.deleteIfExists(
-                path(file.number())); // before the channels are closed, so that no reader
-        // opens the file again
-        cached.close(file);
-        direct.close(file);
+        Path path = path(file.number());
+        try (SlowDeletion slow = hurry ? null : SlowDeletion.prepare(path)) {
+            // The name goes first, so that no reader opens the file again.
+            Files.deleteIfExists(path);
+            cached.close(file);
+            direct.close(file);
+            if (slow != null) {
+                slow.shrink();
+            }
+        }
     }
 
     /** Copies a payload to {@code target} at its position, without moving the position. */

@@ -34,6 +34,9 @@ final class PayloadReclaimer {
     /** Files with a larger live share keep their batches. */
     private static final double MOST_WANTED = 0.5;
 
+    /** More dead files are deleted at full speed, so that the deletions keep up with any writer. */
+    private static final int MOST_SLOW_DELETIONS = 8;
+
     private final Engine engine;
     private final PayloadFiles files;
     private final LogTable logs;
@@ -57,6 +60,7 @@ final class PayloadReclaimer {
 
     /** Deletes the files without live batches. */
     void drop() throws RocksDBException, IOException {
+        List<PayloadFile> dead = new ArrayList<>();
         for (PayloadFile file : files.sealed()) {
             PayloadRow witness = witnesses.get(file.number());
             if (witness != null && isStillWanted(witness)) {
@@ -64,10 +68,13 @@ final class PayloadReclaimer {
             }
             List<PayloadRow> wanted = wanted(file);
             if (wanted.isEmpty()) {
-                drop(file);
+                dead.add(file);
             } else {
                 witnesses.put(file.number(), wanted.getLast());
             }
+        }
+        for (PayloadFile file : dead) {
+            drop(file, dead.size() > MOST_SLOW_DELETIONS);
         }
     }
 
@@ -80,8 +87,8 @@ final class PayloadReclaimer {
         return now != null && now.isWanted(logs);
     }
 
-    private void drop(PayloadFile file) throws RocksDBException, IOException {
-        files.drop(file);
+    private void drop(PayloadFile file, boolean hurry) throws RocksDBException, IOException {
+        files.drop(file, hurry);
         witnesses.remove(file.number());
         spoiled.remove(file.number());
     }
@@ -184,7 +191,7 @@ final class PayloadReclaimer {
                 return false;
             }
         }
-        drop(file);
+        drop(file, false);
         return true;
     }
 
