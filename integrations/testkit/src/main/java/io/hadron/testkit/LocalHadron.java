@@ -52,7 +52,8 @@ import java.util.concurrent.locks.LockSupport;
  * }</pre>
  *
  * <p>The broker's clock moves only by {@link #advance}, except that waits of up to 50 ms pass at
- * once. Timestamps and delays of events follow that clock. Retention deletes nothing.
+ * once. Timestamps and delays of events follow that clock. So does key compaction. Retention by
+ * time or size deletes nothing.
  */
 public final class LocalHadron implements HadronClient {
     private static final Duration POLL = Duration.ofMillis(10);
@@ -205,11 +206,21 @@ public final class LocalHadron implements HadronClient {
         }
         settle();
         long target = Math.addExact(shard.nanoTime(), time.toNanos());
+        LocalCleaner cleaner = node.cleaner();
+        compact();
         boolean more = true;
         while (more) {
-            more = shard.whenIdle(() -> shard.stepTowards(target));
+            more =
+                    shard.whenIdle(() ->
+                            shard.stepTowards(Math.min(target, cleaner.nextCheckNanos())) < target);
             awaitClients();
+            compact();
         }
+    }
+
+    private void compact() {
+        shard.execute(node.cleaner()::check);
+        awaitClients();
     }
 
     /**

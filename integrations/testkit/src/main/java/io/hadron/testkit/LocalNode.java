@@ -99,6 +99,7 @@ final class LocalNode implements AutoCloseable {
     private final LocalFigures figures = new LocalFigures(controller::current);
     private final SystemWriters writers;
     private final ReplicaDirector director;
+    private final LocalCleaner cleaner;
     private final Api api;
     private final NetworkServer network;
     private final Runnable takeClockBack;
@@ -126,6 +127,7 @@ final class LocalNode implements AutoCloseable {
                                 "HADRON_SECURITY_MODE",
                                 mode.word()));
         director = director();
+        cleaner = new LocalCleaner(shard, partitions, config.storage().retentionInterval());
         ServingWatch watch = new ServingWatch(controller::current);
         controller.listen((state, events) -> {
             director.onEvents(state, events);
@@ -279,6 +281,10 @@ final class LocalNode implements AutoCloseable {
     /** Waits until the system streams, if they exist, have all due records. */
     void awaitSystemStreams() {
         var _ = writers.caughtUp().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+
+    LocalCleaner cleaner() {
+        return cleaner;
     }
 
     VirtualShard shard() {

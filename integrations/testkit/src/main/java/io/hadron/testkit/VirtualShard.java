@@ -139,15 +139,15 @@ final class VirtualShard extends Shard implements AutoCloseable {
     }
 
     /**
-     * Moves the clock to the next timer, but not beyond the target. Returns false if it has reached
-     * the target. Shard thread only.
+     * Moves the clock to the next timer, but not beyond the target. Returns the new time. Shard
+     * thread only.
      */
-    boolean stepTowards(long targetNanos) {
+    long stepTowards(long targetNanos) {
         ShardTimer next = nextTimer();
         nanos =
                 Math.max(
                         nanos, next == null ? targetNanos : Math.min(targetNanos, next.dueNanos()));
-        return nanos < targetNanos;
+        return nanos;
     }
 
     /**
