@@ -62,6 +62,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +74,7 @@ public final class Trio {
     static final long GROUP = 1;
     static final Duration AFTER = Duration.ofSeconds(2);
     static final Duration TOMBSTONES = Duration.ofSeconds(10);
-    private static final ReplicaSet ALL =
-            ReplicaSet.of(new NodeId(1), new NodeId(2), new NodeId(3));
+    static final ReplicaSet ALL = ReplicaSet.of(new NodeId(1), new NodeId(2), new NodeId(3));
     private static final StreamSpec SPEC =
             new StreamSpec(
                     StreamType.STANDARD,
@@ -88,6 +88,16 @@ public final class Trio {
     final List<NodeId> leaving = new ArrayList<>();
     final List<Integer> askedForRepair = new ArrayList<>();
     long heapBytes = 1 << 30;
+
+    /** The members and learners of the next term. */
+    ReplicaSet members = ALL;
+
+    ReplicaSet learners = ReplicaSet.NONE;
+
+    /** Selects the messages that get lost, by their receiver. */
+    BiPredicate<Integer, PeerMessage> loses = (_, _) -> false;
+
+    private ReplicaSet established = ReplicaSet.NONE;
     private long nowMs = 1_700_000_000_000L;
     private long term;
     private int leader = 1;
@@ -103,6 +113,7 @@ public final class Trio {
                         new CleanerSizes(4 * KeyMap.SLOT_BYTES, 400, 1));
         final StreamController partition;
         boolean cleans = true;
+        boolean writes = true;
         private final Deque<Runnable> inbox = new ArrayDeque<>();
         private final NodeId id;
 
@@ -137,7 +148,9 @@ public final class Trio {
 
         private boolean work() {
             boolean worked = turn();
-            ((MemoryStore) store()).runPending();
+            if (writes) {
+                ((MemoryStore) store()).runPending();
+            }
             if (cleans && !steps.isEmpty()) {
                 steps.remove().run();
                 return true;
@@ -177,6 +190,9 @@ public final class Trio {
 
         @Override
         public void send(NodeId to, long group, PeerMessage message, List<Payload> batches) {
+            if (loses.test(to.value(), message)) {
+                return;
+            }
             ByteBuffer bytes = ByteBuffer.allocate(batches.stream().mapToInt(Payload::size).sum());
             batches.forEach(batch -> bytes.put(batch.bytes()));
             try {
@@ -260,12 +276,12 @@ public final class Trio {
                 ControlGroupKind.SPC,
                 new ObjectId(7),
                 0,
-                ALL.members(),
+                members.members(),
                 new NodeId(leader),
                 term,
                 term,
-                ALL.members(),
-                List.of(),
+                members.members(),
+                learners.members(),
                 List.of(),
                 leaving);
     }
@@ -293,8 +309,19 @@ public final class Trio {
     }
 
     void kill(int id) {
+        crash(id, MemoryDisk.Crash.PROCESS);
+    }
+
+    /** Cuts the power of all nodes, and starts the given ones. The first one leads. */
+    void cutPower(List<Integer> returning) {
+        List.copyOf(up.keySet()).forEach(id -> crash(id, MemoryDisk.Crash.LOSE_UNSYNCED));
+        returning.forEach(this::open);
+        lead(returning.getFirst());
+    }
+
+    private void crash(int id, MemoryDisk.Crash how) {
         up.remove(id);
-        disks.get(id - 1).crash(MemoryDisk.Crash.PROCESS, new Random(1));
+        disks.get(id - 1).crash(how, new Random(1));
         ALL.members().forEach(other -> onLog(other, log -> log.peer(new NodeId(id), false)));
     }
 
@@ -316,7 +343,8 @@ public final class Trio {
         term++;
         var designation =
                 new ReplicationInput.Designated(
-                        term, new NodeId(id), ALL, term - 1, term == 1 ? ReplicaSet.NONE : ALL);
+                        term, new NodeId(id), members, term - 1, established, learners);
+        established = members;
         up.values().forEach(node -> node.partition.log().designated(designation));
         pass(Duration.ofSeconds(1));
         assertThat(leader().isServing()).isTrue();

@@ -25,7 +25,12 @@ import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput.Designated;
 import io.hadron.proto.batch.BatchBuilder;
+import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchThinner;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.Compression;
+import io.hadron.proto.batch.GapBatch;
+import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.server.shard.ShardThread;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStore;
@@ -35,16 +40,20 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScrubTest {
     private static final NodeId SELF = new NodeId(1);
     private static final NodeId LEADER = new NodeId(2);
     private static final long GROUP = 5;
-    private static final int FLIPPED_BIT = 500;
+    private static final int FLIPPED_BIT = 300;
 
     private final List<Throwable> defects = new CopyOnWriteArrayList<>();
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
@@ -55,7 +64,7 @@ class ScrubTest {
     @Test
     void damageThatNobodyReadsIsFound() throws Exception {
         shard.start();
-        ReplicaLog log = followerWithThreeBatches();
+        ReplicaLog log = follower(2, 2);
         try (shard;
                 Scrub scrub = new Scrub(store, () -> List.of(log), 1L << 40, 60_000)) {
             scrub.pass();
@@ -71,7 +80,51 @@ class ScrubTest {
         assertThat(defects).isEmpty();
     }
 
-    private ReplicaLog followerWithThreeBatches() throws MalformedMessageException {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 4, 6})
+    void gapsAndThinnedBatchesAreCheckedLikeOthers(long damaged) throws Exception {
+        shard.start();
+        ReplicaLog log = follower(5, 8);
+        ByteBuffer thinned =
+                new BatchThinner(new BatchCodec(), 1_000)
+                        .thin(BatchView.of(pairAt(6), 0), record -> record.offset() == 6);
+        List<ByteBuffer> cleaned =
+                List.of(
+                        GapBatch.of(0, 4, 1, 1_000),
+                        BatchThinner.emptied(BatchView.of(pairAt(4), 0)),
+                        Objects.requireNonNull(thinned));
+        int bytes = cleaned.stream().mapToInt(ByteBuffer::remaining).sum();
+        AtomicBoolean replaced = new AtomicBoolean();
+        shard.execute(() -> log.cleaning().replace(cleaned, () -> replaced.set(true)));
+        until(replaced::get);
+        try (shard;
+                Scrub scrub = new Scrub(store, () -> List.of(log), 1L << 40, 60_000)) {
+            scrub.pass();
+            assertThat(scrub.bytes()).isEqualTo(bytes);
+            assertThat(scrub.damaged()).isZero();
+
+            assertThat(disk.flipBit(GROUP, damaged, FLIPPED_BIT)).isTrue();
+            scrub.pass();
+            assertThat(scrub.damaged()).isOne();
+            until(log::isRepairing);
+        }
+        assertThat(defects).isEmpty();
+    }
+
+    private static ByteBuffer pairAt(long offset) {
+        BatchBuilder builder = new BatchBuilder(new BatchCodec()).begin(ByteBuffer.allocate(200));
+        for (int i = 0; i < 2; i++) {
+            assertThat(builder.tryAppend(1_000, null, new byte[] {1}, List.of())).isTrue();
+        }
+        ByteBuffer batch = builder.build(ProducerStamp.NONE, Compression.NONE);
+        BatchView.setBaseOffset(batch, batch.position(), offset);
+        BatchView.setLeaderEpoch(batch, batch.position(), 1);
+        return batch;
+    }
+
+    /** Returns a log whose batches have two records each. */
+    private ReplicaLog follower(int pairs, long committedEnd) throws MalformedMessageException {
+        int end = 2 * pairs;
         ReplicaLog log = CompletableFuture.supplyAsync(this::open, shard).join();
         ReplicaSet all = ReplicaSet.of(SELF, LEADER, new NodeId(3));
         shard.execute(() -> {
@@ -80,16 +133,13 @@ class ScrubTest {
         });
         until(() -> sent.stream().anyMatch(PeerMessage.Report.class::isInstance));
         ByteBuffer batches = ByteBuffer.allocate(1_000);
-        for (int offset = 0; offset < 3; offset++) {
-            ByteBuffer batch = BatchBuilder.single(1_000, null, new byte[] {1}, List.of());
-            BatchView.setBaseOffset(batch, batch.position(), offset);
-            BatchView.setLeaderEpoch(batch, batch.position(), 1);
-            batches.put(batch);
+        for (int offset = 0; offset < end; offset += 2) {
+            batches.put(pairAt(offset));
         }
-        var entries = new PeerMessage.Entries(1, 1, 0, 1, 0, 3, 2, 0);
+        var entries = new PeerMessage.Entries(1, 1, 0, 1, 0, end, committedEnd, 0);
         var payload = Arrivals.check(entries, new HeapPayload(batches.flip()));
         shard.execute(() -> log.received(LEADER, entries, payload));
-        until(() -> store.bounds(GROUP).end() == 3);
+        until(() -> store.bounds(GROUP).end() == end);
         return log;
     }
 
