@@ -23,12 +23,18 @@ public final class LogCleaning {
 
     private final ReplicaLog log;
     private final LogSender sender;
+    private final LowMarkPoll lowMarks;
     private BiConsumer<NodeId, PeerMessage.Cleaning> listener = (_, _) -> {};
     private int passes;
 
-    LogCleaning(ReplicaLog log, LogSender sender) {
+    LogCleaning(ReplicaLog log, LogSender sender, LowMarkPoll lowMarks) {
         this.log = log;
         this.sender = sender;
+        this.lowMarks = lowMarks;
+    }
+
+    public LowMarkPoll lowMarks() {
+        return lowMarks;
     }
 
     /** Sets the receiver for the messages of the present term. */
@@ -37,7 +43,9 @@ public final class LogCleaning {
     }
 
     void received(NodeId from, PeerMessage.Cleaning message) {
-        if (message.term() == log.term()) {
+        if (message.term() == LowMarkPoll.NO_TERM) {
+            lowMarks.received(from, message);
+        } else if (message.term() == log.term()) {
             listener.accept(from, message);
         }
     }

@@ -40,6 +40,8 @@ final class LogDisk {
     private final Shard shard;
     private final Tail tail;
     private long lowMark;
+    private long storedLowMark;
+    private Runnable onLowMarkStored = () -> {};
 
     /** End of the log, including batches that are not written yet. */
     private long end;
@@ -59,6 +61,7 @@ final class LogDisk {
         this.writtenNanos = shard.nanoTime() - REST_NANOS;
         LogBounds bounds = shard.store().bounds(group);
         this.lowMark = bounds.lowMark();
+        this.storedLowMark = lowMark;
         this.end = bounds.end();
     }
 
@@ -212,7 +215,7 @@ final class LogDisk {
         if (install.base() < end) {
             shard.write(new StoreOp.TruncateSuffix(group, install.base()));
         }
-        shard.write(new StoreOp.TrimPrefix(group, install.base())); // empties the log
+        writeLowMark(install.base()); // empties the log
         end = install.base();
         shard.write(new StoreOp.ClearState(group));
         for (StateEntries.Entry entry : state.entries()) {
@@ -229,8 +232,26 @@ final class LogDisk {
             return false;
         }
         lowMark = newLowMark;
-        shard.write(new StoreOp.TrimPrefix(group, newLowMark));
+        writeLowMark(newLowMark);
         return true;
+    }
+
+    private void writeLowMark(long mark) {
+        shard.write(
+                new StoreOp.TrimPrefix(group, mark),
+                () -> {
+                    storedLowMark = Math.max(storedLowMark, mark);
+                    onLowMarkStored.run();
+                });
+    }
+
+    /** The low mark that a crash cannot take back. */
+    long storedLowMark() {
+        return storedLowMark;
+    }
+
+    void onLowMarkStored(Runnable action) {
+        onLowMarkStored = action;
     }
 
     /** Sets whether new batches are kept in memory. */

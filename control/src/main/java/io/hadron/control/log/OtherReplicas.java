@@ -25,6 +25,10 @@ final class OtherReplicas {
         nodes.addAll(now);
     }
 
+    Set<NodeId> nodes() {
+        return nodes;
+    }
+
     boolean contains(NodeId node) {
         return nodes.contains(node);
     }

@@ -1,19 +1,30 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.log.LowMarkPoll;
 import io.hadron.control.session.Reply;
+import io.hadron.control.shard.ShardTimer;
 import io.hadron.proto.wire.Failure;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the first offset for Kafka's consumers into a batch, where a trim cannot put the low mark.
- * The offset goes through the log, so that every later leader has it. Shard thread only.
+ * Raises the first offset for Kafka's consumers after a trim, and answers once every later leader
+ * will have that offset. Shard thread only.
+ *
+ * <p>Usually all replicas confirm the low mark. The offset goes through the log if it lies inside a
+ * batch, or if a replica is silent. That way takes an offset, which consumers see as lag.
  */
 public final class ExactStart implements PartitionReader {
-    private final KafkaOffsets offsets;
+    private static final long PATIENCE_MS = 2_000;
+
+    private final StreamController partition;
+    private final LowMarkPoll poll;
     private final long start;
     private final Reply<Long> reply;
+    private @Nullable ShardTimer timer;
 
-    private ExactStart(KafkaOffsets offsets, long start, Reply<Long> reply) {
-        this.offsets = offsets;
+    private ExactStart(StreamController partition, long start, Reply<Long> reply) {
+        this.partition = partition;
+        this.poll = partition.log().cleaning().lowMarks();
         this.start = start;
         this.reply = reply;
     }
@@ -24,25 +35,61 @@ public final class ExactStart implements PartitionReader {
             reply.fail(partition.notServing());
             return;
         }
-        KafkaOffsets offsets = new KafkaOffsets(partition);
-        long start = Math.min(offset, offsets.lastStable());
-        if (start > offsets.start()) {
+        long start = Math.min(offset, new KafkaOffsets(partition).lastStable());
+        new ExactStart(partition, start, reply).begin();
+    }
+
+    /** Like {@link #raise}, but stops at the present first offset. */
+    public static void confirm(StreamController partition, long offset, Reply<Long> reply) {
+        raise(partition, Math.min(offset, new KafkaOffsets(partition).start()), reply);
+    }
+
+    private void begin() {
+        if (!isFinal()) {
+            if (start <= partition.log().lowMark() && poll.ask(start, partition.watchers()::wake)) {
+                timer = partition.shard().schedule(PATIENCE_MS, this::overdue);
+            } else {
+                partition.transactions().appendKafkaStart(start);
+            }
+        }
+        dataArrived();
+    }
+
+    private void overdue() {
+        timer = null;
+        if (partition.log().isAlone()) {
+            // An append would wait for the same disk.
+            timer = partition.shard().schedule(PATIENCE_MS, this::overdue);
+        } else if (!isFinal()) {
             partition.transactions().appendKafkaStart(start);
         }
-        new ExactStart(offsets, start, reply).dataArrived();
+    }
+
+    private boolean isFinal() {
+        return start <= partition.intents().kafkaStart() || start <= poll.storedByAll();
     }
 
     @Override
     public void dataArrived() {
-        if (offsets.start() >= start) {
-            reply.answer(offsets.start());
+        if (isFinal()) {
+            cancelTimer();
+            reply.answer(new KafkaOffsets(partition).start());
+        } else if (partition.isServing()) {
+            partition.watchers().awaitData(this);
         } else {
-            offsets.partition().watchers().awaitData(this);
+            failed(partition.notServing());
         }
     }
 
     @Override
     public void failed(Failure failure) {
+        cancelTimer();
         reply.fail(failure);
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel();
+        }
     }
 }

@@ -193,7 +193,7 @@ public sealed interface PeerMessage {
 
     /**
      * The marks of key compaction. They pass the replication machine by, and count only in their
-     * own term.
+     * own term. With the term 0, the same messages confirm a low mark.
      */
     sealed interface Cleaning extends PeerMessage {
         Marks marks();

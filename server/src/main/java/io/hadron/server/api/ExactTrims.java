@@ -4,8 +4,9 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ExactStart;
 import io.hadron.control.stream.StreamController;
 import io.hadron.proto.wire.TrimRequest;
+import java.util.function.Consumer;
 
-/** The door for a trim whose offset may lie inside a batch. */
+/** The door for a trim that no crash undoes, and whose offset may lie inside a batch. */
 public record ExactTrims(ApiConnection connection) {
     /** Trims, with the usual right and audit record, and answers with Kafka's first offset. */
     public void before(long group, long offset, Reply<Long> reply) {
@@ -13,13 +14,20 @@ public record ExactTrims(ApiConnection connection) {
         connection.call(
                 AdminOperations.TRIM,
                 Input.of(trim),
-                Reply.of(_ -> hideRest(group, offset, reply), reply::fail));
+                Reply.of(
+                        _ -> onShard(group, reply, it -> ExactStart.raise(it, offset, reply)),
+                        reply::fail));
     }
 
-    private void hideRest(long group, long offset, Reply<Long> reply) {
+    /** Answers once an earlier trim to this offset is final. Deletes nothing more. */
+    public void confirm(long group, long offset, Reply<Long> reply) {
+        onShard(group, reply, it -> ExactStart.confirm(it, offset, reply));
+    }
+
+    private void onShard(long group, Reply<Long> reply, Consumer<StreamController> action) {
         try {
             StreamController partition = connection.api.handlers.read.lookup().partition(group);
-            partition.shard().execute(() -> ExactStart.raise(partition, offset, reply));
+            partition.shard().execute(() -> action.accept(partition));
         } catch (RequestFailure e) {
             reply.fail(e.failure());
         }

@@ -11,8 +11,11 @@ import io.hadron.kafka.topic.Topics;
 import io.hadron.server.api.AdminOperations;
 import io.hadron.server.api.ExactTrims;
 import io.hadron.server.api.access.Right;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -31,6 +34,19 @@ import org.apache.kafka.common.requests.DeleteRecordsResponse;
 record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
     private static final long PATIENCE_SECONDS = 30;
 
+    /** So many partitions wait for their replicas together, and share the syncs. */
+    private static final int AT_ONCE = 16;
+
+    private record Deletion(DeleteRecordsPartitionResult answer, Future<Long> start) {
+        void finish() throws InterruptedException {
+            try {
+                answer.setLowWatermark(await(start));
+            } catch (ApiException e) {
+                refuse(answer, e);
+            }
+        }
+    }
+
     static void handle(Exchange<DeleteRecordsRequest> exchange) throws InterruptedException {
         Targets targets = new Targets(exchange.door(), AdminOperations.TRIM.name(), Right.MANAGE);
         new DeleteRecords(exchange, targets.again(targets.catalog().catchUp())).run();
@@ -38,6 +54,7 @@ record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
 
     private void run() throws InterruptedException {
         var response = new DeleteRecordsResponseData();
+        Deque<Deletion> underWay = new ArrayDeque<>();
         for (var topic : exchange.request().data().topics()) {
             var answers = new DeleteRecordsTopicResult().setName(topic.name());
             response.topics().add(answers);
@@ -46,24 +63,33 @@ record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
                 var answer =
                         new DeleteRecordsPartitionResult()
                                 .setPartitionIndex(asked.partitionIndex());
-                try {
-                    answer.setLowWatermark(
-                            delete(
-                                    topic.name(),
-                                    finder.apply(asked.partitionIndex()),
-                                    asked.offset()));
-                } catch (ApiException e) {
-                    answer.setLowWatermark(DeleteRecordsResponse.INVALID_LOW_WATERMARK)
-                            .setErrorCode(Errors.forException(e).code());
-                }
                 answers.partitions().add(answer);
+                if (underWay.size() == AT_ONCE) {
+                    underWay.remove().finish();
+                }
+                try {
+                    Target target = finder.apply(asked.partitionIndex());
+                    underWay.add(
+                            new Deletion(answer, delete(topic.name(), target, asked.offset())));
+                } catch (ApiException e) {
+                    refuse(answer, e);
+                }
             }
+        }
+        for (Deletion deletion : underWay) {
+            deletion.finish();
         }
         exchange.answer(new DeleteRecordsResponse(response));
     }
 
+    private static void refuse(DeleteRecordsPartitionResult answer, ApiException why) {
+        answer.setLowWatermark(DeleteRecordsResponse.INVALID_LOW_WATERMARK)
+                .setErrorCode(Errors.forException(why).code());
+    }
+
     /** Returns the new first offset. */
-    private long delete(String topic, Target target, long offset) throws InterruptedException {
+    private Future<Long> delete(String topic, Target target, long offset)
+            throws InterruptedException {
         target.error().maybeThrow();
         StreamInfo stream = Topics.find(targets.catalog().view(), topic);
         if (stream != null && Topics.isCompactOnly(stream)) {
@@ -74,31 +100,35 @@ record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
         if (before < 0 || before > end) {
             throw Errors.OFFSET_OUT_OF_RANGE.exception();
         }
-        long start = ask(target, new OffsetQuestion.Start());
-        if (before <= start) {
-            return start; // Kafka Streams asks at every commit, which would fill the audit trail
-        }
         ExactTrims trims = new ExactTrims(exchange.door());
-        return DeleteRecords.<Long>await(reply -> trims.before(target.group(), before, reply));
+        if (before <= ask(target, new OffsetQuestion.Start())) {
+            // Kafka Streams asks at every commit, and a trim each time would fill the audit trail.
+            return begin(reply -> trims.confirm(target.group(), before, reply));
+        }
+        return begin(reply -> trims.before(target.group(), before, reply));
     }
 
     private long ask(Target target, OffsetQuestion question) throws InterruptedException {
-        OffsetQuestion.Found found =
-                await(reply ->
+        Future<OffsetQuestion.Found> found =
+                begin(reply ->
                         Reads.door(exchange)
                                 .ask(target.group(), KafkaOffsets.ANY_TERM, question, reply));
-        return found.offset();
+        return await(found).offset();
     }
 
-    private static <T> T await(Consumer<Reply<T>> call) throws InterruptedException {
+    private static <T> Future<T> begin(Consumer<Reply<T>> call) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         call.accept(
                 Reply.of(
                         answer::complete,
                         failure ->
                                 answer.completeExceptionally(KafkaErrors.of(failure).exception())));
+        return answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static <T> T await(Future<T> answer) throws InterruptedException {
         try {
-            return answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).get();
+            return answer.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ApiException refusal
                     ? refusal

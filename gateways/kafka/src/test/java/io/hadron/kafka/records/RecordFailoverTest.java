@@ -200,6 +200,17 @@ class RecordFailoverTest {
         }
     }
 
+    @Test
+    void theFollowersConfirmADeletionWithoutAnAppend() {
+        eventually(() -> {
+            try (RawTopic topic = at(leader())) {
+                long end = topic.append(0, batchOf("a")) + 1;
+                assertThat(topic.deleteBefore(end).lowWatermark()).isEqualTo(end);
+                assertThat(topic.list(LATEST).offset()).isEqualTo(end);
+            }
+        });
+    }
+
     private void keepFor(String ms) throws Exception {
         var change =
                 new AlterConfigOp(new ConfigEntry("retention.ms", ms), AlterConfigOp.OpType.SET);
