@@ -321,7 +321,7 @@ public final class ReplicaDirector implements ControllerListener {
             drop(tombstone.pending());
         } else {
             // The data of a deleted consumer group disappears with a later snapshot.
-            purges.mine(tombstone.pending()).forEach(purges::confirm);
+            purges.confirm(purges.mine(tombstone.pending()));
         }
     }
 

@@ -7,8 +7,11 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Tombstone;
 import io.hadron.core.model.Tombstone.Purge;
 import io.hadron.storage.StoreOp;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -26,6 +29,13 @@ final class ReplicaPurges {
     private final CommandSender sender;
     private final DelayedActions timer;
     private final Set<Long> underWay = ConcurrentHashMap.newKeySet();
+
+    /**
+     * The confirmations for the next command. Guarded by its own monitor, as is {@link #sending}.
+     */
+    private final SequencedSet<Purge> waiting = new LinkedHashSet<>();
+
+    private boolean sending;
 
     ReplicaPurges(NodeId self, CommandSender sender, DelayedActions timer) {
         this.self = self;
@@ -56,7 +66,7 @@ final class ReplicaPurges {
                 new StoreOp.DropLog(group),
                 () -> {
                     underWay.remove(group);
-                    confirm(purge);
+                    confirm(List.of(purge));
                 });
     }
 
@@ -68,13 +78,46 @@ final class ReplicaPurges {
         return underWay.contains(group);
     }
 
-    void confirm(Purge purge) {
+    /**
+     * Confirms with one command at a time. Each command rewrites a whole tombstone, so a command
+     * for each partition would keep the controller from other work.
+     */
+    void confirm(Collection<Purge> purges) {
+        synchronized (waiting) {
+            waiting.addAll(purges);
+            if (sending) {
+                return;
+            }
+            sending = true;
+        }
+        sendNext();
+    }
+
+    private void sendNext() {
+        List<Purge> batch = new ArrayList<>();
+        synchronized (waiting) {
+            while (batch.size() < MetadataCommand.STEP && !waiting.isEmpty()) {
+                batch.add(waiting.removeFirst());
+            }
+            sending = !batch.isEmpty();
+        }
+        if (!batch.isEmpty()) {
+            send(batch);
+        }
+    }
+
+    private void send(List<Purge> batch) {
         var _ =
-                sender.submit(new MetadataCommand.ConfirmPurges(List.of(purge)))
+                sender.submit(new MetadataCommand.ConfirmPurges(batch))
                         .thenAccept(result -> {
-                            if (!(result instanceof SubmitResult.Done)) {
-                                LOG.debug("purge of {} not confirmed yet: {}", purge, result);
-                                timer.schedule(RETRY_MS, () -> confirm(purge));
+                            if (result instanceof SubmitResult.Done) {
+                                sendNext();
+                            } else {
+                                LOG.debug(
+                                        "{} purges are not confirmed yet: {}",
+                                        batch.size(),
+                                        result);
+                                timer.schedule(RETRY_MS, () -> send(batch));
                             }
                         });
     }

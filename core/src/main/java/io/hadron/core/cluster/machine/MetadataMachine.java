@@ -31,6 +31,10 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Tombstone;
 import io.hadron.core.model.Tombstone.Purge;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -111,13 +115,17 @@ public final class MetadataMachine {
     }
 
     private static MetadataOutcome apply(MetadataEditor editor, ConfirmPurges confirmed) {
+        // A tombstone can list many thousand purges, so a command copies it only once.
+        Map<ObjectId, SortedSet<Purge>> left = new TreeMap<>();
         int count = 0;
         for (Purge purge : confirmed.purges()) {
             Tombstone tombstone = editor.tombstone(purge.object());
             ControlGroup group = editor.controlGroup(purge.controlGroup());
             if (tombstone != null && tombstone.pending().contains(purge)) {
-                confirm(editor, tombstone, purge);
-                count++;
+                SortedSet<Purge> pending =
+                        left.computeIfAbsent(
+                                tombstone.id(), _ -> new TreeSet<>(tombstone.pending()));
+                count += pending.remove(purge) ? 1 : 0;
             } else if (group != null
                     && group.stream().equals(purge.object())
                     && group.leaving().contains(purge.node())) {
@@ -125,14 +133,13 @@ public final class MetadataMachine {
                 count++;
             }
         }
+        left.forEach((object, pending) -> keepPending(editor, object, pending));
         return new MetadataOutcome.PurgesConfirmed(count);
     }
 
-    private static void confirm(MetadataEditor editor, Tombstone tombstone, Purge purge) {
-        TreeSet<Purge> left = new TreeSet<>(tombstone.pending());
-        left.remove(purge);
+    private static void keepPending(MetadataEditor editor, ObjectId object, SortedSet<Purge> left) {
+        Tombstone tombstone = Objects.requireNonNull(editor.tombstone(object));
         if (left.isEmpty()) {
-            ObjectId object = tombstone.id();
             editor.remove(new StateEntry.TombstoneEntry(tombstone));
             editor.emit(new MetadataEvent.Purged(object));
         } else {
