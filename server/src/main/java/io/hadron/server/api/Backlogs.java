@@ -18,6 +18,7 @@ import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.ObjectBacklog;
 import io.hadron.server.cluster.ClusterSight;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 record Backlogs(
         NodeId self, Supplier<MetadataView> metadata, Partitions partitions, ClusterSight cluster) {
     private static final Logger LOG = LoggerFactory.getLogger(Backlogs.class);
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final Duration PLAN_PATIENCE = Duration.ofSeconds(2);
 
     /** Answers for the partitions that this node leads. */
     BacklogResponse local(BacklogRequest request) throws RequestFailure, InterruptedException {
@@ -63,7 +64,10 @@ record Backlogs(
                 request.getGroup() < 1
                         ? null
                         : metadata.get().group(new ObjectId(request.getGroup()));
-        return response.addAllPartitions(asked == null ? List.of() : figures(asked, -1)).build();
+        if (asked != null) {
+            response.mergeFrom(FigurePages.page(figures(asked, -1), request));
+        }
+        return response.build();
     }
 
     /** Returns a group's figures on one partition, or with -1 on all that this node leads. */
@@ -126,23 +130,25 @@ record Backlogs(
                 BacklogRequest.newBuilder()
                         .addAllStreams(streams.stream().map(ObjectId::value).toList())
                         .build();
-        return askAll(view, request).stream()
+        return askAll(view, request, PLAN_PATIENCE).stream()
                 .flatMap(answer -> answer.getObjectsList().stream())
                 .collect(Collectors.groupingBy(ObjectBacklog::getObject));
     }
 
     /** Returns the answers of the nodes that answer in time. */
-    List<BacklogResponse> askAll(MetadataView view, BacklogRequest request)
+    List<BacklogResponse> askAll(MetadataView view, BacklogRequest request, Duration patience)
             throws InterruptedException {
         List<FutureTask<BacklogResponse>> calls = new ArrayList<>();
         for (NodeInfo node : view.nodes()) {
             if (node.id().equals(self)) {
                 calls.add(start(() -> local(request)));
             } else if (node.isUp()) {
-                calls.add(start(() -> cluster.backlog(node, request)));
+                calls.add(
+                        start(() ->
+                                FigurePages.collect(page -> cluster.backlog(node, page), request)));
             }
         }
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + patience.toNanos();
         List<BacklogResponse> answers = new ArrayList<>();
         for (FutureTask<BacklogResponse> call : calls) {
             try {

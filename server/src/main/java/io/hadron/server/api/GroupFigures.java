@@ -7,6 +7,7 @@ import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.server.api.access.KafkaGroupNeeds;
+import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * leader. A group that the caller may not view has no figures. Blocks.
  */
 public record GroupFigures(ApiConnection connection) {
+    /** Each partition may need a read from disk, and a client's retry begins anew. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
     /** Returns the figures by partition. Partitions whose leader does not answer are missing. */
     public SortedMap<Integer, GroupPartition> ofAllPartitions(GroupInfo group)
             throws InterruptedException {
@@ -25,7 +29,7 @@ public record GroupFigures(ApiConnection connection) {
             BacklogRequest request =
                     BacklogRequest.newBuilder().setGroup(group.id().value()).build();
             for (BacklogResponse answer :
-                    node.groups.backlogs().askAll(node.metadata.get(), request)) {
+                    node.groups.backlogs().askAll(node.metadata.get(), request, PATIENCE)) {
                 for (GroupPartition partition : answer.getPartitionsList()) {
                     figures.merge(
                             partition.getIndex(),
