@@ -37,7 +37,7 @@ public final class ClusterCommand {
             return ExitCode.OK;
         }
 
-        private static String text(ObjectNode status) {
+        static String text(ObjectNode status) {
             JsonNode groups = status.path("groups");
             return "Cluster "
                     + status.path("clusterId").asText()

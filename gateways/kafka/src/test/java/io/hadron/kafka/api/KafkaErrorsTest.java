@@ -10,6 +10,8 @@ import java.util.List;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KafkaErrorsTest {
     @Test
@@ -20,6 +22,21 @@ class KafkaErrorsTest {
                                     Failures.builder(code, "").setOutcome(Outcome.UNKNOWN).build()))
                     .isEqualTo(Errors.REQUEST_TIMED_OUT);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NOT_LEADER, NOT_LEADER_OR_FOLLOWER",
+        "UNAVAILABLE, NOT_LEADER_OR_FOLLOWER",
+        "NOT_READY, NOT_LEADER_OR_FOLLOWER",
+        "SHUTTING_DOWN, NOT_LEADER_OR_FOLLOWER",
+        "BACKPRESSURE, NOT_ENOUGH_REPLICAS",
+        "OVERLOADED, NOT_ENOUGH_REPLICAS",
+        "STORAGE_FULL, KAFKA_STORAGE_ERROR",
+        "STORAGE_DAMAGED, KAFKA_STORAGE_ERROR"
+    })
+    void aRefusedWriteHasItsCode(ErrorCode code, Errors expected) {
+        assertThat(KafkaErrors.of(Failures.of(code, ""))).isEqualTo(expected);
     }
 
     @Test

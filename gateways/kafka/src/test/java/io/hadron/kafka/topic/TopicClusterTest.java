@@ -15,6 +15,8 @@ import java.util.List;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,16 @@ class TopicClusterTest {
             assertThat(metadata(client, fresh).partitions().getFirst().replicaNodes())
                     .containsExactlyInAnyOrder(1, 2, 3);
             client.close();
+        }
+    }
+
+    @Test
+    void eachNodeNamesItselfController() {
+        for (int node = 1; node <= 3; node++) {
+            try (RawClient client = TestCluster.three().raw(node)) {
+                MetadataResponseData answer = client.call(new MetadataRequestData(), 9);
+                assertThat(answer.controllerId()).isEqualTo(node);
+            }
         }
     }
 

@@ -37,6 +37,8 @@ class KafkaGroupTest {
                 .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
         try (HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
             CliRun.Setup cli = CliRun.at("hadron://127.0.0.1:" + node.port());
+            assertThat(whole(cli, "cluster", "status", "-o", "table").out().lines())
+                    .contains("  kafka: 127.0.0.1:" + node.kafkaPort());
             for (String stream : List.of("orders", "refunds")) {
                 cli.run("stream", "create", stream);
                 cli.run("pub", stream, "a", "b", "c");
