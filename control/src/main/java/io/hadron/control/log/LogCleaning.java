@@ -50,8 +50,12 @@ public final class LogCleaning {
         }
     }
 
-    public void send(NodeId to, PeerMessage.Cleaning message) {
-        sender.send(to, message);
+    public void query(NodeId to, PeerMessage.CleanQuery query) {
+        sender.query(to, query);
+    }
+
+    public void report(NodeId to, PeerMessage.CleanReport report) {
+        sender.send(to, report);
     }
 
     public static byte @Nullable [] marksIn(StoredState state) {

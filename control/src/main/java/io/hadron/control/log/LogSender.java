@@ -51,6 +51,15 @@ final class LogSender {
         send(to, message, List.of());
     }
 
+    /**
+     * Sends a question whose answer depends on the committed end or the low mark. An idle log sends
+     * its own notices late, and does not repeat lost ones for long.
+     */
+    void query(NodeId to, PeerMessage.CleanQuery query) {
+        send(to, new PeerMessage.CommitNotice(log.term(), log.committedEnd(), log.lowMark()));
+        send(to, query);
+    }
+
     private void send(NodeId to, PeerMessage message, List<Payload> bytes) {
         services.peers().send(to, log.group(), message, bytes);
         shard.afterTurn(services.flush());

@@ -5,7 +5,6 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.PeerMessage.CleanQuery;
 import io.hadron.core.replication.PeerMessage.CleanReport;
-import io.hadron.core.replication.PeerMessage.CommitNotice;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +54,7 @@ public final class LowMarkPoll {
                 if (!peers.isUp(node)) {
                     return false;
                 }
-                // An idle log would send its notice only at the next tick.
-                sender.send(node, new CommitNotice(log.term(), log.committedEnd(), log.lowMark()));
-                sender.send(node, new CleanQuery(NO_TERM, new Marks(mark, 0, log.term(), 0)));
+                sender.query(node, new CleanQuery(NO_TERM, new Marks(mark, 0, log.term(), 0)));
             }
         }
         return true;

@@ -142,7 +142,7 @@ public final class Compaction {
         Marks offer = machine.offer();
         Duration tombstoneTime = partition.spec().retention().tombstoneTime();
         for (NodeId node : poll().toAsk(offer, others(group), tombstoneTime, clock.millis())) {
-            log.cleaning().send(node, new CleanQuery(log.term(), offer));
+            log.cleaning().query(node, new CleanQuery(log.term(), offer));
         }
     }
 
@@ -153,7 +153,7 @@ public final class Compaction {
         switch (message) {
             case CleanQuery(long term, Marks offer) ->
                     log.cleaning()
-                            .send(
+                            .report(
                                     from,
                                     new CleanReport(
                                             term, machine.offered(offer, log.committedEnd())));

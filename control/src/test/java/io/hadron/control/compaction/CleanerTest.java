@@ -90,6 +90,19 @@ class CleanerTest {
     }
 
     @Test
+    void aFollowerThatMissedTheLastCommitIsCleanedToo() {
+        trio.loses = (to, message) -> to == 3 && message instanceof PeerMessage.CommitNotice;
+        client.publish("a=1", "a");
+        trio.pass(LONG);
+        assertThat(client.records(1)).containsExactly("2 a");
+
+        trio.loses = (_, _) -> false;
+        trio.pass(LONG);
+
+        assertAllHold();
+    }
+
+    @Test
     void aLeavingNodeHoldsTombstonesBack() {
         trio.leaving.add(new NodeId(4));
         client.publish("a=1", "a");
