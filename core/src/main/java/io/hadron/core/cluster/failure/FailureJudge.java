@@ -273,13 +273,15 @@ public final class FailureJudge {
      * out of reach are outdated and do not count.
      */
     private boolean mostHaveLost(Member member) {
+        if (link(self, member.node()) == Link.UP) {
+            return false;
+        }
         int lost = 0;
         for (Member witness : witnesses(member)) {
             boolean says = hasLost(witness.node(), member.node());
             lost += says && isReached(witness.node()) ? 1 : 0;
         }
-        return link(self, member.node()) != Link.UP
-                && lost >= GroupPair.majority(witnesses(member).size());
+        return lost >= GroupPair.majority(witnesses(member).size());
     }
 
     private boolean mostSee(Member member) {
@@ -309,7 +311,8 @@ public final class FailureJudge {
      */
     private @Nullable Link link(NodeId reporter, NodeId subject) {
         Member member = members.get(subject);
-        Sight sight = sights.getOrDefault(reporter, new TreeMap<>()).get(subject);
+        NavigableMap<NodeId, Sight> reported = sights.get(reporter);
+        Sight sight = reported == null ? null : reported.get(subject);
         if (sight == null || member == null || sight.session() < member.session()) {
             return null;
         }
