@@ -17,6 +17,7 @@ public final class SimulateMain {
     private static final int OK = 0;
     private static final int FAILED = 1;
     private static final int USAGE = 2;
+    private static final int MOST_NAMED_SEEDS = 10;
     private static final String USAGE_LINE =
             "usage: hadron simulate [--seeds N] [--from S] [--millis M] [--nodes N] [--clients N]"
                     + " [--transactions] [--outbox] [--pipelines] [--compaction] [--kafka]"
@@ -59,10 +60,14 @@ public final class SimulateMain {
         return batch ->
                 err.printf(
                         Locale.ROOT,
-                        "%d of %d seeds played, %d bad%n",
+                        "%d of %d seeds played, %d bad%s%n",
                         batch.played(),
                         request.seeds,
-                        batch.allBad().size());
+                        batch.allBad().size(),
+                        batch.allBad().stream()
+                                .limit(MOST_NAMED_SEEDS)
+                                .map(bad -> "; seed " + bad.options().seed())
+                                .collect(Collectors.joining()));
     }
 
     private static int run(SimulateRequest request, PrintStream out, PrintStream err) {
