@@ -28,7 +28,7 @@ final class Admission {
     private static final int EXPIRY_CHECK_MS = 50;
 
     /** Bounds the memory for open intents, at about 300 bytes each. */
-    private static final int MAX_OPEN_INTENTS = 100_000;
+    static final int MAX_OPEN_INTENTS = 100_000;
 
     /**
      * An answer that waits for the log. If it has verdicts, it reports them instead of an offset.

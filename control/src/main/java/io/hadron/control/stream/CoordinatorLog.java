@@ -1,10 +1,13 @@
 package io.hadron.control.stream;
 
 import io.hadron.control.log.ReadResult;
+import io.hadron.control.session.Failures;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Reply;
+import io.hadron.control.shard.HeapAccount;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.model.ProducerEpoch;
+import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.IntentTable;
@@ -28,6 +31,9 @@ public final class CoordinatorLog implements PartitionListener {
 
     private static final int READ_BYTES = 1 << 20;
     private static final long MAX_UNCOMMITTED_BYTES = 16 << 20;
+
+    /** A transaction always gets this many batches, since only its end frees the heap. */
+    private static final int LEAST_OPEN_BATCHES = 16;
 
     /** Is called on the shard, and must not block. */
     public interface Owner extends MarkerWriter {
@@ -121,8 +127,20 @@ public final class CoordinatorLog implements PartitionListener {
         return new Page(kept, found.isEmpty() ? from : found.getLast().lastOffset() + 1);
     }
 
+    /** Precedes each transactional batch, and refuses one that has no room. */
     public void join(TransactionClaim claim, ProducerEpoch producer, JoinAnswer answer) {
-        transactions.join(claim, producer, answer);
+        if (isFull() && partition.intents().openOf(producer.id()).size() >= LEAST_OPEN_BATCHES) {
+            String why = partition.place() + ": too many offsets wait for their transactions";
+            answer.refused(
+                    AppendRefusal.BACKPRESSURE, Failures.refused(AppendRefusal.BACKPRESSURE, why));
+        } else {
+            transactions.join(claim, producer, answer);
+        }
+    }
+
+    private boolean isFull() {
+        return partition.intents().open().size() >= Admission.MAX_OPEN_INTENTS
+                || partition.heap().isFullFor(HeapAccount.Use.TRANSACTIONS);
     }
 
     /**
@@ -161,8 +179,7 @@ public final class CoordinatorLog implements PartitionListener {
             return REFUSED;
         }
         if (mixed) {
-            // The coordinator would commit the offsets of all epochs, so it must load the log
-            // again.
+            // The coordinator would commit the offsets of all epochs, so it must load again.
             close();
             return REFUSED;
         }
