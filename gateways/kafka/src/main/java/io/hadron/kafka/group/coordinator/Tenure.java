@@ -174,7 +174,8 @@ final class Tenure implements CoordinatorLog.Owner {
                 onShard((open, end) -> end.complete(append.applyAsLong(open)));
         long end = await(appended);
         if (end == CoordinatorLog.REFUSED) {
-            throw (over ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.INVALID_TXN_STATE).exception();
+            // If the transaction has ended since its join, the client's retry learns the reason.
+            throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
         }
         return end;
     }
