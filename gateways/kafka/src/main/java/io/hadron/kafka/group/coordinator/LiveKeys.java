@@ -80,9 +80,22 @@ final class LiveKeys {
         int size = weightOf(record);
         if (producer == RecordBatch.NO_PRODUCER_ID) {
             put(key, size);
+            if (!record.hasValue()) {
+                removePending(key);
+            }
         } else {
             Integer before = pending.computeIfAbsent(producer, _ -> new HashMap<>()).put(key, size);
             change(size - (before == null ? 0 : before));
+        }
+    }
+
+    /** In the library, a tombstone also deletes the offsets of open transactions. */
+    private void removePending(ByteBuffer key) {
+        for (Map<ByteBuffer, Integer> keys : pending.values()) {
+            Integer size = keys.remove(key);
+            if (size != null) {
+                change(-size);
+            }
         }
     }
 

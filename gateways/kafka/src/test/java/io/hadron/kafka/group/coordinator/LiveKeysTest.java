@@ -51,6 +51,15 @@ class LiveKeysTest {
         assertThat(keys.has("known")).isFalse();
     }
 
+    @Test
+    void anOffsetThatIsDeletedBeforeItsCommitTakesNoRoom() {
+        write(offset(0), new byte[1], 7);
+        write(offset(0), null, -1);
+        keys.ended(7, true);
+        assertThat(budget.used()).hasValue(0);
+        assertThat(keys.has("known")).isFalse();
+    }
+
     private void assertRefused(ApiMessage key, int bytes) {
         assertThatThrownBy(() -> write(key, new byte[bytes], -1))
                 .isInstanceOf(PolicyViolationException.class);
