@@ -11,7 +11,6 @@ import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
-import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.transaction.kafka.KafkaOutcome;
@@ -20,6 +19,7 @@ import io.hadron.core.transaction.kafka.ProducerRow;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.TransactionIds;
 import io.hadron.proto.wire.Failure;
+import io.hadron.server.api.access.KafkaGroupNeeds;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import java.util.ArrayList;
@@ -46,8 +46,7 @@ public final class KafkaTransactions {
 
     /** The right to use a transactional id, or to add the offsets of the group with this id. */
     public static Needs needs(String id) {
-        KafkaNames.Scoped parts = KafkaNames.split(id);
-        return Needs.group(Right.GROUPS, parts.namespace().value(), parts.name());
+        return KafkaGroupNeeds.member(id);
     }
 
     private static Needs viewing(String transactionalId) {
