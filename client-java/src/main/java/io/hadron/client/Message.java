@@ -50,9 +50,14 @@ public interface Message {
         return copy(valueBuffer());
     }
 
-    /** Returns whether the record has a key and a null value. An empty value is no tombstone. */
+    /**
+     * Returns whether the record has a key and a null value. An empty value is no tombstone, nor is
+     * a dead letter that was too large to be copied whole.
+     */
     default boolean isTombstone() {
-        return valueBuffer() == null && keyBuffer() != null;
+        return valueBuffer() == null
+                && keyBuffer() != null
+                && header("hadron-dl-truncated") == null;
     }
 
     /** Returns the key decoded as UTF-8; null = no key. */

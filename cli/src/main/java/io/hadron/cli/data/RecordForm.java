@@ -74,7 +74,7 @@ public final class RecordForm {
         JsonNode shown = node.path("value");
         // With --json-values, the text null has the field valueText.
         if (shown.isNull() && !node.has("valueText") && !node.path("key").isNull()) {
-            return "(tombstone)";
+            return node.path("headers").has("hadron-dl-truncated") ? "(left out)" : "(tombstone)";
         }
         return shown.isContainerNode() || shown.isPojo() ? Json.compact(shown) : shown.asText();
     }

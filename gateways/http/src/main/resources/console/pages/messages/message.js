@@ -73,7 +73,7 @@ export const VALUE_COLUMN = {
   title: 'Value',
   cell: (message) => message.tooLarge
     ? html`<span class="muted">Larger than 8 MiB: read it with hadron peek</span>`
-    : message.value === null && message.key !== null
+    : message.value === null && message.key !== null && !lastHeader(message, 'hadron-dl-truncated')
       ? html`<span class="muted">tombstone</span>`
       : html`<${InlineValue} value=${message.value} encoding=${message.valueEncoding} />`,
 };

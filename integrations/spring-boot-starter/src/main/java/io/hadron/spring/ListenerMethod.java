@@ -131,6 +131,10 @@ final class ListenerMethod implements Handler {
             if (delivery.valueBuffer() != null) {
                 return delivery.decode(codec);
             }
+            if (delivery.keyBuffer() != null && !delivery.isTombstone()) {
+                throw new IllegalArgumentException(
+                        "the dead letter was too large, and lacks its value");
+            }
             if (!nullable) {
                 throw new IllegalArgumentException(
                         "the record has no value; mark the parameter @Nullable to receive tombstones");

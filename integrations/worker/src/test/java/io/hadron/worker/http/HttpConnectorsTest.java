@@ -293,11 +293,12 @@ class HttpConnectorsTest {
     void aWebhookNamesTheKeyOfATombstone() throws Exception {
         receiver.answers = _ -> answer("200 OK", "");
         secret("token", "Bearer some-token");
-        connector.publish(Stream.of(Event.tombstone("a b"), Event.record("empty", "")));
+        Event cutLetter = Event.record("large", null).header("hadron-dl-truncated", "value");
+        connector.publish(Stream.of(Event.tombstone("a b"), Event.record("empty", ""), cutLetter));
         start("secrets: {authorization: token}", HOOK + "config: {path: events}");
         connector.awaitLag(0);
         assertThat(receiver.of(""))
-                .hasSize(2)
+                .hasSize(3)
                 .flatMap(request -> request.head())
                 .filteredOn(line -> line.startsWith("Hadron-Deleted-Key"))
                 .containsExactly("Hadron-Deleted-Key: a%20b");
