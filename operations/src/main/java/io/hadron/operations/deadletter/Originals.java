@@ -31,6 +31,10 @@ final class Originals {
      * @throws HadronException if the original cannot be read now, but may still exist
      */
     @Nullable Message wholeOf(Message letter) {
+        // A read at a removed offset would wait for the next record, and there may be none.
+        if (letter.header(LOST) != null) {
+            return null;
+        }
         return isWhole(letter) ? letter : originalOf(letter);
     }
 

@@ -11,6 +11,7 @@ import io.hadron.client.Reader;
 import io.hadron.client.ReaderBuilder;
 import io.hadron.proto.ErrorCode;
 import java.lang.reflect.Proxy;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,19 @@ class OriginalsTest {
         assertThat(wholeOf(() -> silent(true))).isNull();
     }
 
+    @Test
+    void theOriginalOfALostLetterIsNotAwaited() {
+        Map<String, String> lost = new HashMap<>(TRUNCATED);
+        lost.remove(DeadLetters.PREFIX + "truncated");
+        lost.put(DeadLetters.PREFIX + "lost", "key compaction");
+        assertThat(wholeOf(lost, () -> silent(false))).isNull();
+    }
+
     private static Message wholeOf(Supplier<Reader> open) {
+        return wholeOf(TRUNCATED, open);
+    }
+
+    private static Message wholeOf(Map<String, String> headers, Supplier<Reader> open) {
         ReaderBuilder builder =
                 a(
                         ReaderBuilder.class,
@@ -58,7 +71,7 @@ class OriginalsTest {
                         Message.class,
                         (self, method, arguments) ->
                                 method.getName().equals("header")
-                                        ? TRUNCATED.get(String.valueOf(arguments[0]))
+                                        ? headers.get(String.valueOf(arguments[0]))
                                         : null);
         return new Originals(client, Allowance.unlimited()).wholeOf(letter);
     }
