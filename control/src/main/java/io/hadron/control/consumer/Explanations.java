@@ -244,10 +244,9 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                         + " commits");
     }
 
-    private static long recordsBetween(StreamController partition, long from, long to) {
-        return to
-                - from
-                - (partition.visible().hiddenFrom(from) - partition.visible().hiddenFrom(to));
+    private static String recordsBetween(StreamController partition, long from, long to) {
+        return (from < partition.visible().compactedTo() ? "at most " : "")
+                + partition.visible().recordsBetween(from, to);
     }
 
     /** Names the open transaction that keeps an ordered group from reaching the offset. */

@@ -36,13 +36,24 @@ public record VisibleRecords(StreamController partition) {
      * compacted part it may count too few: only the total of its records is known.
      */
     public long hiddenFrom(long offset) {
-        long clean =
-                partition.spec().retention().compact() ? partition.compaction().compactedTo() : 0;
+        long clean = compactedTo();
         if (offset >= clean) {
             return markedFrom(offset);
         }
         long removed = clean - offset - partition.compaction().keptRecords();
         return Math.max(markedFrom(offset), removed + markedFrom(clean));
+    }
+
+    /** Counts the records in {@code [from, to)}; an upper bound below {@link #compactedTo}. */
+    public long recordsBetween(long from, long to) {
+        // The difference of two estimates bounds nothing, so the count ends where it is exact.
+        long end = Math.max(to, compactedTo());
+        return Math.min(to - from, end - from - (hiddenFrom(from) - hiddenFrom(end)));
+    }
+
+    /** Returns the end of the compacted part; 0 = there is none. */
+    public long compactedTo() {
+        return partition.spec().retention().compact() ? partition.compaction().compactedTo() : 0;
     }
 
     private long markedFrom(long offset) {

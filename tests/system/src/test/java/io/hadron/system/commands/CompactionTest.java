@@ -150,6 +150,8 @@ class CompactionTest {
         assertThat(run("group describe held").json().findPath("skipped").asInt()).isPositive();
         apply("Group", "fresh", "stream: s");
         assertThat(run("group describe fresh").json().path("lag").asInt()).isEqualTo(3);
+        assertThat(run("explain " + stream + "/0/7 --group fresh").out())
+                .contains("at most 3 records before it");
     }
 
     @Test
