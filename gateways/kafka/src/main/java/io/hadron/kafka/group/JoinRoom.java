@@ -3,11 +3,15 @@ package io.hadron.kafka.group;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -23,11 +27,16 @@ final class JoinRoom {
         long untilNanos;
     }
 
+    private record Member(String group, String id) {}
+
     private final long limit;
     private final LongSupplier nanoTime;
 
     /** The answered joins of each group, until its assignment is stored or their sessions end. */
     private final Map<String, Rebalance> answered = new HashMap<>();
+
+    private final Map<Member, CompletableFuture<JoinGroupResponseData>> waiting =
+            new ConcurrentHashMap<>();
 
     private long used;
 
@@ -36,8 +45,32 @@ final class JoinRoom {
         this.nanoTime = nanoTime;
     }
 
-    /** Takes room for a join, or throws an error that clients retry. Returns the bytes taken. */
-    synchronized long take(JoinGroupRequestData join, String clientId) {
+    /** Passes a join to the library if there is room, or throws an error that clients retry. */
+    CompletableFuture<JoinGroupResponseData> enter(
+            JoinGroupRequestData join,
+            String clientId,
+            Supplier<CompletableFuture<JoinGroupResponseData>> library) {
+        long bytes = take(join, clientId);
+        CompletableFuture<JoinGroupResponseData> answer = library.get().copy();
+        Member member = new Member(join.groupId(), join.memberId());
+        var earlier = member.id().isEmpty() ? null : waiting.put(member, answer);
+        if (earlier != null) {
+            // The library answers only a member's latest join.
+            earlier.complete(
+                    new JoinGroupResponseData()
+                            .setMemberId(member.id())
+                            .setErrorCode(Errors.REBALANCE_IN_PROGRESS.code()));
+        }
+        return answer.whenComplete((data, error) -> {
+            waiting.remove(member, answer);
+            answered(
+                    join,
+                    bytes,
+                    error == null ? Errors.forCode(data.errorCode()) : Errors.forException(error));
+        });
+    }
+
+    private synchronized long take(JoinGroupRequestData join, String clientId) {
         long bytes =
                 MEMBER_BYTES
                         + 2L
@@ -65,7 +98,7 @@ final class JoinRoom {
         return bytes;
     }
 
-    synchronized void answered(JoinGroupRequestData join, long bytes, Errors error) {
+    private synchronized void answered(JoinGroupRequestData join, long bytes, Errors error) {
         if (error == Errors.NONE || error == Errors.MEMBER_ID_REQUIRED) {
             Rebalance rebalance = answered.computeIfAbsent(join.groupId(), _ -> new Rebalance());
             long until =

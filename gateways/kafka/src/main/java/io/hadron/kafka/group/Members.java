@@ -39,16 +39,13 @@ record Members(Coordinator coordinator, JoinRoom room) {
         GroupCoordinator groups = enter(call, request.groupId());
         coordinator.admit(request.groupId(), Errors.INCONSISTENT_GROUP_PROTOCOL);
         exchange.onHurry(() -> exchange.fail(Errors.NOT_COORDINATOR));
-        long bytes = room.take(request, exchange.header().clientId());
         var joined =
-                groups.joinGroup(exchange.context(), request, BufferSupplier.NO_CACHING)
-                        .whenComplete((data, error) ->
-                                room.answered(
-                                        request,
-                                        bytes,
-                                        error == null
-                                                ? Errors.forCode(data.errorCode())
-                                                : Errors.forException(error)));
+                room.enter(
+                        request,
+                        exchange.header().clientId(),
+                        () ->
+                                groups.joinGroup(
+                                        exchange.context(), request, BufferSupplier.NO_CACHING));
         call.answer(joined, data -> new JoinGroupResponse(data, exchange.version()));
     }
 

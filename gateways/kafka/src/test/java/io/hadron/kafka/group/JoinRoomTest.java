@@ -1,10 +1,13 @@
 package io.hadron.kafka.group;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -16,24 +19,40 @@ class JoinRoomTest {
 
     @Test
     void roomReturnsWithARefusalAnAssignmentOrTheEndOfTheSession() {
-        room.answered(join, takeAll(), Errors.UNKNOWN_MEMBER_ID);
-        room.answered(join, takeAll(), Errors.NONE);
+        takeAll(Errors.UNKNOWN_MEMBER_ID);
+        takeAll(Errors.NONE);
         assertFull();
         room.release("g");
-        room.answered(join, takeAll(), Errors.MEMBER_ID_REQUIRED);
+        takeAll(Errors.MEMBER_ID_REQUIRED);
         assertFull();
         nanos.addAndGet(2_000_000);
-        takeAll();
+        takeAll(Errors.NONE);
     }
 
-    private long takeAll() {
-        long bytes = room.take(join, "");
+    @Test
+    void aRepeatedJoinEndsTheEarlierOneAndFreesItsRoom() {
+        JoinRoom forTwo = new JoinRoom(2_500, nanos::get);
+        join.setMemberId("m");
+        var earlier = forTwo.enter(join, "", CompletableFuture::new);
+        for (int i = 0; i < 3; i++) {
+            var later = forTwo.enter(join, "", CompletableFuture::new);
+            assertThat(earlier)
+                    .isCompletedWithValueMatching(
+                            it -> it.errorCode() == Errors.REBALANCE_IN_PROGRESS.code());
+            assertThat(later).isNotDone();
+            earlier = later;
+        }
+    }
+
+    private void takeAll(Errors outcome) {
+        var answer = new CompletableFuture<JoinGroupResponseData>();
+        var _ = room.enter(join, "", () -> answer);
         assertFull();
-        return bytes;
+        answer.complete(new JoinGroupResponseData().setErrorCode(outcome.code()));
     }
 
     private void assertFull() {
-        assertThatThrownBy(() -> room.take(join, ""))
+        assertThatThrownBy(() -> room.enter(join, "", CompletableFuture::new))
                 .isInstanceOf(CoordinatorNotAvailableException.class);
     }
 }
