@@ -239,6 +239,19 @@ class ConsumerRulesTest {
     }
 
     @Test
+    void aFullGroupTakesAMemberOnlyWhenAnotherLeaves() {
+        for (int member = 1; member <= 10_001; member++) {
+            rig.join(member, 0);
+        }
+        assertThat(rig.said())
+                .containsExactly(
+                        "refused: LimitExceeded[what=members of a group on a partition, limit=10000]");
+        rig.lost(1);
+        rig.join(10_001, 0);
+        assertThat(rig.said()).isEmpty();
+    }
+
+    @Test
     void badRequestsAreRefused() {
         rig.join(1, 5).join(1, 5);
         rig.step(new ConsumerInput.CreditGranted(GROUP, 2, 5));
