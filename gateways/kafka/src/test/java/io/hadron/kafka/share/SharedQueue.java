@@ -67,6 +67,8 @@ record SharedQueue(TestCluster cluster, String topic, String group) {
                         100,
                         "max.poll.records",
                         maxRecords));
+        // The client's close waits until its metadata names each node that it has fetched from.
+        config.put("metadata.max.age.ms", 1_000);
         var member =
                 new KafkaShareConsumer<>(
                         config, new StringDeserializer(), new StringDeserializer());
