@@ -18,6 +18,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -68,8 +69,12 @@ record CoordinatorSearch(KafkaHost host) {
                 return FindCoordinatorResponse.prepareCoordinatorResponse(
                         Errors.NONE, key, find(type, key));
             } catch (ApiException e) {
-                return FindCoordinatorResponse.prepareCoordinatorResponse(
-                                Errors.forException(e), key, Node.noNode())
+                // Admin clients give a search up at NOT_COORDINATOR.
+                Errors error =
+                        e instanceof NotCoordinatorException
+                                ? Errors.COORDINATOR_NOT_AVAILABLE
+                                : Errors.forException(e);
+                return FindCoordinatorResponse.prepareCoordinatorResponse(error, key, Node.noNode())
                         .setErrorMessage(e.getMessage());
             }
         }

@@ -28,7 +28,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -71,11 +70,8 @@ record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData 
                                     new Catalog(exchange.door()),
                                     exchange.request().data())
                             .answer();
-        } catch (TimeoutException | InvalidReplicationFactorException e) {
-            response.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
-                    .setErrorMessage(e.getMessage());
         } catch (ApiException e) {
-            ApiError error = Refusals.of(e);
+            ApiError error = ShareGroups.errorOf(e);
             response.setErrorCode(error.error().code()).setErrorMessage(error.message());
         }
         exchange.answer(new ShareGroupHeartbeatResponse(response));

@@ -110,7 +110,7 @@ final class ShareDescriptions {
                     described.setAuthorizedOperations(new AllowedOperations(catalog).onGroup(id));
                 }
             } catch (ApiException e) {
-                ApiError error = Refusals.of(e);
+                ApiError error = ShareGroups.errorOf(e);
                 described.setErrorCode(error.error().code()).setErrorMessage(error.message());
             }
             response.groups().add(described);
@@ -167,7 +167,7 @@ final class ShareDescriptions {
             } catch (GroupIdNotFoundException _) {
                 group.setTopics(topics(asked, null));
             } catch (ApiException e) {
-                ApiError error = Refusals.of(e);
+                ApiError error = ShareGroups.errorOf(e);
                 group.setErrorCode(error.error().code()).setErrorMessage(error.message());
             }
             response.groups().add(group);

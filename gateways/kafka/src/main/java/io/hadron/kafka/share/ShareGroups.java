@@ -4,6 +4,7 @@ import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.kafka.topic.GroupConfigs;
 import io.hadron.kafka.topic.ObjectEdit;
+import io.hadron.kafka.topic.Refusals;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Catalog;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 
 /**
  * The share groups in ListGroups and DeleteGroups. Tools for consumer groups send the same
@@ -81,8 +83,16 @@ public final class ShareGroups {
             ObjectEdit.run(door, List.of(edit), false);
             return edit.error().error();
         } catch (ApiException e) {
-            return Errors.forException(e);
+            return errorOf(e).error();
         }
+    }
+
+    /** Turns a passing failure into the error that clients retry in a request on a group. */
+    static ApiError errorOf(ApiException refusal) {
+        ApiError error = Refusals.of(refusal);
+        return error.is(Errors.REQUEST_TIMED_OUT) || error.is(Errors.INVALID_REPLICATION_FACTOR)
+                ? new ApiError(Errors.COORDINATOR_NOT_AVAILABLE, error.message())
+                : error;
     }
 
     static String state(Collection<GroupPartition> partitions) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.KafkaGroupInfo;
+import io.hadron.control.session.Failures;
+import io.hadron.kafka.fixture.RawClient;
 import io.hadron.kafka.fixture.TestCluster;
+import io.hadron.proto.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,8 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -39,6 +44,25 @@ class GroupRightsTest {
                 "{kind: Role, metadata: {name: %s}, spec: {allow: [{namespace: default, consume: [%s], groups: [%s]}]}}"
                         .formatted(role, readable, asAdmin.id()));
         return cluster.token(role, role);
+    }
+
+    @Test
+    void aSuspendedNodeGivesAnErrorThatAdminClientsRetry() {
+        try (RawClient client = cluster.raw(1, own.token())) {
+            cluster.host(1).api().suspend(Failures.of(ErrorCode.NOT_READY, "cut off"));
+            for (ApiMessage request :
+                    List.of(
+                            new FindCoordinatorRequestData().setKey(own.id()),
+                            new ShareGroupDescribeRequestData().setGroupIds(List.of(own.id())),
+                            new ShareGroupHeartbeatRequestData().setGroupId(own.id()))) {
+                client.send(request, 1);
+                assertThat(client.receive().errorCounts())
+                        .as("%s", request)
+                        .containsOnlyKeys(Errors.COORDINATOR_NOT_AVAILABLE);
+            }
+        } finally {
+            cluster.host(1).api().suspend(null);
+        }
     }
 
     @Test

@@ -21,7 +21,6 @@ import io.hadron.server.network.NodeGreeting;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
 import io.hadron.server.request.Dispatcher;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +46,7 @@ final class ScriptedPort implements AutoCloseable {
     ScriptedPort(String yaml) throws Exception {
         ServerConfig config =
                 ConfigLoader.parse("test", "listen: {port: 0}\nkafka: {port: 0}\n" + yaml);
-        var node = (KafkaHost) field(field(TestCluster.single().node(1), "kafka"), "host");
+        KafkaHost node = TestCluster.single().host(1);
         var ports = new NodePorts(config);
         var buffers = new PooledBuffers(1);
         var context =
@@ -94,12 +93,6 @@ final class ScriptedPort implements AutoCloseable {
         public MetadataView metadata() {
             return watch.current();
         }
-    }
-
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return Objects.requireNonNull(field.get(owner));
     }
 
     RawClient connect() {
