@@ -65,7 +65,8 @@ final class PartitionFetch implements PartitionReader {
     /** Checks the term, then the offset. Returns false if the partition has failed. */
     boolean open() {
         term = partition.log().term();
-        boolean inRange = position >= offsets.start() && position <= partition.log().committedEnd();
+        // A producer with acks=1 learns offsets before their commit. A reader may wait there.
+        boolean inRange = position >= offsets.start() && position <= partition.log().endOffset();
         return check(offsets.refusal(wanted.term()))
                 && check(inRange ? null : offsets.outOfRange(position));
     }

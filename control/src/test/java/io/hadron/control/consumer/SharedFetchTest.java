@@ -110,6 +110,20 @@ class SharedFetchTest extends OnePartition {
     }
 
     @Test
+    void aReaderWaitsAtAnOffsetThatIsNotCommittedYet() throws InterruptedException {
+        try (PartitionBench bench = bench(false)) {
+            bench.produce(1, 10, AckLevel.WRITE, 0);
+            bench.produce(1, 10, AckLevel.WRITE, 1);
+            Fetching early =
+                    new Fetching(bench, 1, 1 << 20, 1, new FetchAhead(new ReadMemory(0)), 2);
+            assertThat(bench.ask(bench.partition.log()::committedEnd)).isEqualTo(1);
+
+            assertThat(early.await(bench)).hasSize(1);
+            assertThat(early.offsets).containsExactly(2L);
+        }
+    }
+
+    @Test
     void theMinimumEndsTheWait() throws InterruptedException {
         try (PartitionBench bench = bench(false)) {
             Fetching waiting = new Fetching(bench, 2_000, 1 << 20, 1);
