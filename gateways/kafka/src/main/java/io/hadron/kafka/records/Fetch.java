@@ -35,8 +35,8 @@ import org.apache.kafka.common.requests.FetchResponse;
 
 /** One Fetch request. The door calls its replies one after another, so it needs no lock. */
 final class Fetch {
-    private static final short INNER_MARKERS_SINCE = 5;
     private static final short STORAGE_ERRORS_SINCE = 6;
+    private static final short INNER_MARKERS_SINCE = 11;
     private static final short TOPIC_IDS_SINCE = 13;
     private static final short HINTS_SINCE = 16;
 
@@ -101,9 +101,7 @@ final class Fetch {
             parts.put(
                     target.group(),
                     new PartitionReads.Part(
-                            wanted,
-                            new PartitionReply(
-                                    target.group(), asked.currentLeaderEpoch(), answer)));
+                            wanted, new PartitionReply(target.group(), asked, answer)));
         } else {
             failed = true;
         }
@@ -128,7 +126,8 @@ final class Fetch {
 
     /**
      * librdkafka takes its position from records, so it needs a marker even inside a thinned batch.
-     * kafka-python 2.0 sends version 4, and would deliver that marker as a record.
+     * kafka-python 2.0 and kafka-go send versions up to 10, and would deliver that marker as a
+     * record.
      */
     private boolean needsMarker(Fetched fetched, List<Payload> batches) {
         return fetched.passed() != Fetched.NONE
@@ -153,12 +152,12 @@ final class Fetch {
 
     private final class PartitionReply implements Reply<Fetched> {
         private final long group;
-        private final int askedEpoch;
+        private final FetchPartition asked;
         private final PartitionData answer;
 
-        PartitionReply(long group, int askedEpoch, PartitionData answer) {
+        PartitionReply(long group, FetchPartition asked, PartitionData answer) {
             this.group = group;
-            this.askedEpoch = askedEpoch;
+            this.asked = asked;
             this.answer = answer;
         }
 
@@ -167,6 +166,12 @@ final class Fetch {
             List<Payload> all = batches;
             if (needsMarker(fetched, batches)) {
                 all = new ArrayList<>(batches);
+                if (fetched.passed() == asked.fetchOffset()) {
+                    // Sarama moves on by one for each batch without a new record. The thinned batch
+                    // and its marker together would make it skip the next record.
+                    all.forEach(Payload::release);
+                    all.clear();
+                }
                 all.add(marker(fetched.passed(), fetched.passedTerm()));
             }
             payloads.addAll(all);
@@ -178,7 +183,7 @@ final class Fetch {
 
         @Override
         public void fail(Failure failure) {
-            Errors error = Reads.error(failure, askedEpoch);
+            Errors error = Reads.error(failure, asked.currentLeaderEpoch());
             if (error == Errors.KAFKA_STORAGE_ERROR && exchange.version() < STORAGE_ERRORS_SINCE) {
                 error = Errors.NOT_LEADER_OR_FOLLOWER;
             }

@@ -196,6 +196,18 @@ class StoredLogTest {
             var last = Batches.batches(topic.fetch(1)).getLast();
             assertThat(last.isControlBatch()).isTrue();
             assertThat(last.baseOffset()).isEqualTo(2);
+            assertThat(batches(topic.fetch(2)))
+                    .as("Sarama moves on by one for each of these")
+                    .extracting(RecordBatch::baseOffset)
+                    .containsExactly(2L);
+
+            for (long offset : List.of(1L, 2L)) {
+                topic.client().send(topic.fetching(readFrom(0, offset)), 10);
+                assertThat(batches(topic.fetched().getFirst()))
+                        .as("kafka-go takes a marker for a record")
+                        .extracting(RecordBatch::isControlBatch)
+                        .containsExactly(false);
+            }
         }
     }
 
