@@ -51,7 +51,8 @@ public interface Exchange<Q extends AbstractRequest> {
     Runnable holdMemory();
 
     /**
-     * The bytes that the consume quota allows this Fetch, at least 1. The listener charges them.
+     * The bytes of records that the consume quota and {@code limits.outboundPerConnection} allow
+     * this Fetch, at least 1. The listener charges the quota.
      */
     long allowance();
 

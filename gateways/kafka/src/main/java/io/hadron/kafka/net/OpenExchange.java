@@ -151,7 +151,9 @@ final class OpenExchange<Q extends AbstractRequest> implements Exchange<Q> {
 
     @Override
     public long allowance() {
-        return allowance;
+        // A larger answer would close the connection at each retry. Half is left for its fields.
+        long mostBytes = client.shared.host.config().limits().outboundPerConnection().bytes();
+        return Math.min(allowance, mostBytes / 2);
     }
 
     @Override

@@ -50,6 +50,16 @@ class LimitsTest {
     }
 
     @Test
+    void aFetchGetsNoMoreThanTheConnectionMayQueue() throws Exception {
+        try (var port = new ScriptedPort("limits: {outboundPerConnection: 16MiB}")) {
+            port.connect().send(Requests.fetch("t"), Requests.VERSION);
+            var fetch = port.next();
+            fetch.answerNothing();
+            assertThat(fetch.allowance()).isEqualTo(8 << 20);
+        }
+    }
+
+    @Test
     void aTrickleDoesNotExtendTheTimeOfAFrame() {
         deadlines.awaitFrame(1 << 20);
         pass(33);
