@@ -135,10 +135,7 @@ final class TransactionScenarios {
             awaitMoving();
         }
         load.end();
-        // A Kafka group moves the tokens of a partition one after the other.
-        Stage.await(
-                trial.speaksKafka() ? MOVES_WITHIN : CONVERGES_WITHIN,
-                () -> load.unfinished().isEmpty());
+        awaitEnd();
         stage.judge(load.finish());
         load.errors().forEach(error -> trial.problem("a transaction failed with " + error));
         trial.note(
@@ -146,6 +143,20 @@ final class TransactionScenarios {
                         .formatted(load.commits(), load.rollbacks()));
         load.close();
         stage.finish();
+    }
+
+    /**
+     * A Kafka group moves the tokens of a partition one after the other, which takes minutes on a
+     * busy machine. The wait goes on while tokens run out.
+     */
+    private void awaitEnd() throws InterruptedException {
+        Duration patience = trial.speaksKafka() ? MOVES_WITHIN : CONVERGES_WITHIN;
+        long before;
+        do {
+            before = load.tokensLeft();
+        } while (!Stage.await(patience, () -> load.unfinished().isEmpty())
+                && trial.speaksKafka()
+                && load.tokensLeft() < before);
     }
 
     private void awaitMoving() throws InterruptedException {

@@ -374,6 +374,10 @@ public final class TransactionLoad implements AutoCloseable {
         return found;
     }
 
+    public long tokensLeft() {
+        return Math.max(0, tokensLeft.get());
+    }
+
     public long commits() {
         return commits.sum();
     }
