@@ -354,13 +354,18 @@ public final class Cluster implements Directory {
                 // Compares entries only: the last notice of a commit may be lost.
                 if (process == null
                         || log == null
-                        || (!process.hasGivenUp(group)
-                                && log.endOffset() != leading.committedEnd())) {
+                        || (!process.hasGivenUp(group) && !hasCaughtUp(log, leading))) {
                     return false;
                 }
             }
         }
         return true;
+    }
+
+    /** An unconfirmed entry of an older term can give a log the leader's length. */
+    private static boolean hasCaughtUp(ReplicaLog log, ReplicaLog leading) {
+        return log.endOffset() == leading.committedEnd()
+                && log.terms().lastTerm() == leading.terms().lastTerm();
     }
 
     /** The members of the controller, for a report. */
