@@ -2,7 +2,6 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.compaction.CleanPart;
-import io.hadron.core.compaction.ClockReading;
 import io.hadron.core.compaction.CompactionMachine;
 import io.hadron.core.compaction.MarkPoll;
 import io.hadron.core.compaction.Marks;
@@ -93,10 +92,7 @@ public final class Compaction {
         if (led != null) {
             confirm(led);
         }
-        machine.tick(
-                log.committedEnd(),
-                partition.spec().retention(),
-                new ClockReading(clock.millis(), clock::keptFrom));
+        machine.tick(log.committedEnd(), partition.spec().retention(), clock.millis());
         if (led != null) {
             offer(led);
         }

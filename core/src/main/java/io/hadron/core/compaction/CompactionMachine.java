@@ -31,10 +31,10 @@ public final class CompactionMachine {
     private long purge;
 
     /** Lets time pass. Records count as arrived when this method first sees them committed. */
-    public void tick(long committedEnd, Retention retention, ClockReading now) {
-        ripe.follow(committedEnd, retention.compactAfter(), now);
-        overdue.follow(committedEnd, retention.longestWaitForPass(), now);
-        due.follow(common, retention.tombstoneTime(), now);
+    public void tick(long committedEnd, Retention retention, long nowMs) {
+        ripe.follow(committedEnd, retention.compactAfter(), nowMs);
+        overdue.follow(committedEnd, retention.longestWaitForPass(), nowMs);
+        due.follow(common, retention.tombstoneTime(), nowMs);
     }
 
     /** Returns the pass that is due, or null. */

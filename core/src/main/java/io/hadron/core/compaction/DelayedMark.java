@@ -5,62 +5,97 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Follows a rising offset after a delay: never early, and up to an eighth of the delay late. */
+/**
+ * Follows a rising offset after a delay: never early, and up to an eighth of the delay late. Only
+ * the node's running time counts, since a clock that was set ahead looks like a long stop.
+ */
 final class DelayedMark {
     private static final int STEPS = 8;
     private static final int MOST_SAMPLES = 2 * STEPS;
 
-    private record Sample(long offset, long steadyMs, long wallMs) {}
+    /** The most time of a wait that a restart repeats. */
+    private static final long MOST_UNSAVED_MS = 10 * 60_000;
+
+    private record Sample(long offset, long sinceMs) {}
 
     private final List<Sample> waiting = new ArrayList<>(0);
     private long value;
 
-    /** Until this steady time, new offsets join the last sample. */
+    /** Until this time, new offsets join the last sample. */
     private long joinsUntilMs = Long.MIN_VALUE;
+
+    /** The samples have waited until this time. It moves in steps, since each step is stored. */
+    private long waitedUntilMs;
+
+    /** Whether the times are those of an earlier process. */
+    private boolean restored;
 
     long value() {
         return value;
     }
 
-    void follow(long offset, Duration delay, ClockReading now) {
-        long wallMs = now.ago().applyAsLong(0);
-        if (wallMs == Long.MIN_VALUE) {
-            return;
+    /**
+     * @param nowMs from a clock that never jumps
+     */
+    void follow(long offset, Duration delay, long nowMs) {
+        if (restored) {
+            resume(nowMs);
         }
-        // A time in the future came from a wrong clock, and could hold the mark for years.
-        waiting.replaceAll(
-                old -> old.wallMs <= wallMs ? old : new Sample(old.offset, old.steadyMs, wallMs));
         long delayMs = delay.toMillis();
+        long stepMs = delayMs / STEPS;
         if (offset > (waiting.isEmpty() ? value : waiting.getLast().offset)) {
-            joinsUntilMs = Math.min(joinsUntilMs, now.steadyMs() + delayMs / STEPS);
-            if (waiting.size() >= MOST_SAMPLES
-                    || (!waiting.isEmpty() && now.steadyMs() < joinsUntilMs)) {
+            joinsUntilMs = Math.min(joinsUntilMs, nowMs + stepMs);
+            if (waiting.size() >= MOST_SAMPLES || (!waiting.isEmpty() && nowMs < joinsUntilMs)) {
                 waiting.removeLast();
             } else {
-                joinsUntilMs = now.steadyMs() + delayMs / STEPS;
+                joinsUntilMs = nowMs + stepMs;
             }
-            waiting.add(new Sample(offset, now.steadyMs(), wallMs));
+            waiting.add(new Sample(offset, nowMs));
+            waitedUntilMs = nowMs;
+        } else if (nowMs - waitedUntilMs >= Math.min(stepMs, MOST_UNSAVED_MS)) {
+            waitedUntilMs = nowMs;
         }
-        while (!waiting.isEmpty()
-                && waiting.getFirst().steadyMs <= now.steadyMs() - delayMs
-                && waiting.getFirst().wallMs <= now.ago().applyAsLong(delayMs)) {
+        while (!waiting.isEmpty() && waiting.getFirst().sinceMs <= nowMs - delayMs) {
             value = waiting.removeFirst().offset;
         }
     }
 
+    private void resume(long nowMs) {
+        long shiftMs = nowMs - waitedUntilMs;
+        waiting.replaceAll(old -> new Sample(old.offset, old.sinceMs + shiftMs));
+        waitedUntilMs = nowMs;
+        restored = false;
+    }
+
+    /** A last sample that repeats its predecessor's offset holds {@link #waitedUntilMs}. */
+    private List<Sample> stored() {
+        if (waiting.isEmpty() || waiting.getLast().sinceMs == waitedUntilMs) {
+            return waiting;
+        }
+        List<Sample> all = new ArrayList<>(waiting);
+        all.add(new Sample(waiting.getLast().offset, waitedUntilMs));
+        return all;
+    }
+
     int bytes() {
-        return Long.BYTES + 1 + 2 * Long.BYTES * waiting.size();
+        return Long.BYTES + 1 + 2 * Long.BYTES * stored().size();
     }
 
     void write(ByteBuffer out) {
-        out.putLong(value).put((byte) waiting.size());
-        waiting.forEach(sample -> out.putLong(sample.offset).putLong(sample.wallMs));
+        List<Sample> samples = stored();
+        out.putLong(value).put((byte) samples.size());
+        samples.forEach(sample -> out.putLong(sample.offset).putLong(sample.sinceMs));
     }
 
     void read(ByteBuffer in) {
         value = in.getLong();
         for (int left = in.get(); left > 0; left--) {
-            waiting.add(new Sample(in.getLong(), Long.MIN_VALUE, in.getLong()));
+            Sample sample = new Sample(in.getLong(), in.getLong());
+            if (waiting.isEmpty() || waiting.getLast().offset < sample.offset) {
+                waiting.add(sample);
+            }
+            waitedUntilMs = sample.sinceMs;
         }
+        restored = true;
     }
 }

@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactionMachineTest {
     private static final Retention TIMES =
@@ -19,12 +21,8 @@ class CompactionMachineTest {
 
     private final CompactionMachine machine = new CompactionMachine();
 
-    private static ClockReading at(long steadyMs, long wallMs) {
-        return new ClockReading(steadyMs, ago -> wallMs - ago);
-    }
-
     private void tick(long end, long ms) {
-        machine.tick(end, TIMES, at(ms, ms));
+        machine.tick(end, TIMES, ms);
     }
 
     @Test
@@ -50,10 +48,10 @@ class CompactionMachineTest {
     void compactWithinStartsAPassBeforeTheTombstoneTime() {
         Retention times = TIMES.withCompactWithin(Duration.ofSeconds(16));
         Log small = new Log(0, 20, 20, 50);
-        machine.tick(20, times, at(0, 0));
-        machine.tick(20, times, at(15_999, 15_999));
+        machine.tick(20, times, 0);
+        machine.tick(20, times, 15_999);
         assertThat(machine.plan(small, 100)).isNull();
-        machine.tick(20, times, at(16_000, 16_000));
+        machine.tick(20, times, 16_000);
         assertThat(machine.plan(small, 100)).isEqualTo(new PassPlan(0, 0, 20, 0));
     }
 
@@ -73,22 +71,36 @@ class CompactionMachineTest {
     void aDelayedMarkIsNeverEarlyAndStaysSmall() {
         DelayedMark mark = new DelayedMark();
         for (long ms = 0; ms < 30_000; ms += 50) {
-            mark.follow(ms, TIMES.compactAfter(), at(ms, ms));
+            mark.follow(ms, TIMES.compactAfter(), ms);
             assertThat(mark.value()).isBetween(ms - 9_000, Math.max(0, ms - 8_000));
             assertThat(mark.bytes()).isLessThan(200);
         }
     }
 
-    @Test
-    void aWrongClockNeitherShortensNorEndsADelay() {
+    @ParameterizedTest
+    @ValueSource(longs = {-(1L << 40), 0, 2_000, 1L << 40})
+    void aClockThatJumpsAtEachRestartChangesNoDelay(long jumpMs) {
         DelayedMark mark = new DelayedMark();
-        mark.follow(5, TIMES.compactAfter(), at(0, 1L << 40));
-        mark.follow(5, TIMES.compactAfter(), at(1, 1L << 41));
-        mark.follow(5, TIMES.compactAfter(), new ClockReading(9_000, _ -> Long.MIN_VALUE));
-        mark.follow(5, TIMES.compactAfter(), at(10_000, 10_000));
-        assertThat(mark.value()).isZero();
-        mark.follow(5, TIMES.compactAfter(), at(18_000, 18_000));
-        assertThat(mark.value()).isEqualTo(5);
+        long aheadMs = 0;
+        for (long ms = 0; ms <= 11_000; ms += 1_000) {
+            long offset = ms < 3_000 ? 5 : 6;
+            mark.follow(offset, TIMES.compactAfter(), ms + aheadMs);
+            mark = restarted(mark);
+            aheadMs += jumpMs;
+            mark.follow(offset, TIMES.compactAfter(), ms + aheadMs);
+
+            assertThat(mark.value())
+                    .as("at %d", ms)
+                    .isEqualTo(ms < 8_000 ? 0 : ms < 11_000 ? 5 : 6);
+        }
+    }
+
+    private static DelayedMark restarted(DelayedMark mark) {
+        ByteBuffer stored = ByteBuffer.allocate(mark.bytes());
+        mark.write(stored);
+        DelayedMark next = new DelayedMark();
+        next.read(stored.flip());
+        return next;
     }
 
     @Test
