@@ -22,18 +22,23 @@ public final class LogCleaning {
     private static final byte[] MARKS = "rc".getBytes(StandardCharsets.US_ASCII);
 
     private final ReplicaLog log;
-    private final LogSender sender;
-    private final LowMarkPoll lowMarks;
+    private final LogEffects effects;
+    private final OtherReplicas others;
+    private @Nullable LowMarkPoll lowMarks;
     private BiConsumer<NodeId, PeerMessage.Cleaning> listener = (_, _) -> {};
     private int passes;
 
-    LogCleaning(ReplicaLog log, LogSender sender, LowMarkPoll lowMarks) {
-        this.log = log;
-        this.sender = sender;
-        this.lowMarks = lowMarks;
+    LogCleaning(LogEffects effects, OtherReplicas others) {
+        this.log = effects.log();
+        this.effects = effects;
+        this.others = others;
     }
 
+    /** Made at first use, since each idle partition would pay for it. */
     public LowMarkPoll lowMarks() {
+        if (lowMarks == null) {
+            lowMarks = new LowMarkPoll(effects, others);
+        }
         return lowMarks;
     }
 
@@ -44,18 +49,18 @@ public final class LogCleaning {
 
     void received(NodeId from, PeerMessage.Cleaning message) {
         if (message.term() == LowMarkPoll.NO_TERM) {
-            lowMarks.received(from, message);
+            lowMarks().received(from, message);
         } else if (message.term() == log.term()) {
             listener.accept(from, message);
         }
     }
 
     public void query(NodeId to, PeerMessage.CleanQuery query) {
-        sender.query(to, query);
+        effects.sender().query(to, query);
     }
 
     public void report(NodeId to, PeerMessage.CleanReport report) {
-        sender.send(to, report);
+        effects.sender().send(to, report);
     }
 
     public static byte @Nullable [] marksIn(StoredState state) {

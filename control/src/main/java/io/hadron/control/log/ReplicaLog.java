@@ -78,7 +78,7 @@ public final class ReplicaLog {
         this.damage = new DamageWatch(this, shard, services);
         this.effects = new LogEffects(this, services, disk, sender, incoming, this.listener, news);
         this.loop = new ReplicationLoop(this, machine, effects);
-        this.cleaning = new LogCleaning(this, sender, new LowMarkPoll(effects, others));
+        this.cleaning = new LogCleaning(effects, others);
         disk.keepTail(cached);
     }
 
