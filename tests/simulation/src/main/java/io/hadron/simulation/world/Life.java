@@ -88,7 +88,13 @@ public final class Life {
 
     /** See {@link Faults#pass}. */
     public void pass(CrashPoint point) {
-        faults.pass(point);
+        try {
+            faults.pass(point);
+        } catch (Crash crash) {
+            // The callback of a future would swallow the crash, and leave half a process running.
+            after(0, () -> end(crash));
+            throw crash;
+        }
     }
 
     public Faults faults() {
