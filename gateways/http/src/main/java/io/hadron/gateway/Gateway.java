@@ -44,7 +44,7 @@ public final class Gateway implements HttpGateway {
         Callers callers = closing(new Callers(host));
         Polls polls = new Polls(host::schemaVersion);
         List<Route> routes = new ArrayList<>(AdminRoutes.routes(polls));
-        routes.addAll(new PublishRoutes(budget).routes());
+        routes.addAll(new PublishRoutes(budget, host::schemaVersion).routes());
         routes.addAll(new ReadRoutes(budget).routes());
         routes.addAll(new TopicRoutes(budget).routes());
         routes.addAll(closing(new WorkRoutes(host, callers)).routes());

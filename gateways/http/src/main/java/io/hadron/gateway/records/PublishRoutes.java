@@ -17,6 +17,7 @@ import io.hadron.server.gateway.MemoryBudget;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the records of a body, after it has checked all of them. */
@@ -47,8 +48,8 @@ public final class PublishRoutes {
 
     private final Publishers publishers;
 
-    public PublishRoutes(MemoryBudget budget) {
-        this.publishers = new Publishers(budget, System::nanoTime);
+    public PublishRoutes(MemoryBudget budget, LongSupplier schemaVersion) {
+        this.publishers = new Publishers(budget, System::nanoTime, schemaVersion);
     }
 
     public List<Route> routes() {

@@ -45,6 +45,7 @@ final class Publishers {
         long bodyBytes;
         int users;
         long usedNanos;
+        volatile long schemaVersion;
 
         Kept(Key key, long chargedBytes) {
             this.key = key;
@@ -54,6 +55,7 @@ final class Publishers {
 
     private final MemoryBudget budget;
     private final LongSupplier nanoClock;
+    private final LongSupplier schemaVersion;
     private final AtomicBoolean awaited = new AtomicBoolean();
 
     /** The least recently used one comes first. */
@@ -62,9 +64,10 @@ final class Publishers {
     private long keptBytes;
     private boolean sweeping;
 
-    Publishers(MemoryBudget budget, LongSupplier nanoClock) {
+    Publishers(MemoryBudget budget, LongSupplier nanoClock, LongSupplier schemaVersion) {
         this.budget = budget;
         this.nanoClock = nanoClock;
+        this.schemaVersion = schemaVersion;
     }
 
     /** The use of a publisher by one request. */
@@ -95,6 +98,26 @@ final class Publishers {
             } catch (CompletionException e) {
                 close();
                 throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
+        }
+
+        /**
+         * A publisher hears of changes a moment late, and would place keys by the old number of
+         * partitions.
+         */
+        private void catchUp() {
+            long version = schemaVersion.getAsLong();
+            if (version == entry.schemaVersion) {
+                return;
+            }
+            Target target = entry.key.target();
+            try {
+                target.client().admin().metadata(List.of(target.stream()));
+                entry.schemaVersion = version;
+            } catch (RuntimeException e) {
+                retire();
+                close();
+                throw e;
             }
         }
 
@@ -143,6 +166,7 @@ final class Publishers {
             lease = new Lease(entry, bodyBytes);
         }
         lease.open();
+        lease.catchUp();
         return lease;
     }
 
@@ -153,6 +177,7 @@ final class Publishers {
         boolean allowed = key.bufferBytes() == SMALL_BUFFER || keptBytes < budget.limit() / 4;
         if (entry == null && allowed && budget.tryReserve(bytes)) {
             entry = new Kept(key, bytes);
+            entry.schemaVersion = schemaVersion.getAsLong();
             keptBytes += bytes;
             kept.put(key, entry);
             sweepLater();

@@ -108,11 +108,33 @@ class RecordLimitsTest {
     }
 
     @Test
+    void aKeptPublisherAsksForItsStreamAfterAChange() {
+        TestStream stream = TestStream.of("");
+        MemoryBudget budget = new MemoryBudget(MIB);
+        AtomicLong schemaVersion = new AtomicLong();
+        Publishers publishers = new Publishers(budget, () -> 0, schemaVersion::get);
+        var target =
+                new Publishers.Target(
+                        stream.node().client(),
+                        stream.name(),
+                        Acks.MAJORITY,
+                        Duration.ofMinutes(1));
+        publishers.lend(target, 1).close();
+
+        stream.delete();
+        schemaVersion.incrementAndGet();
+
+        assertThatThrownBy(() -> publishers.lend(target, 1))
+                .isInstanceOf(HadronException.NotFound.class);
+        assertThat(budget.used()).isZero();
+    }
+
+    @Test
     void idlePublishersStayWithinTheirShareAndExpire() {
         TestStream stream = TestStream.of("");
         MemoryBudget budget = new MemoryBudget(MIB);
         AtomicLong clock = new AtomicLong();
-        Publishers publishers = new Publishers(budget, clock::get);
+        Publishers publishers = new Publishers(budget, clock::get, () -> 0);
         IntFunction<Publisher> use =
                 minutes -> {
                     try (Publishers.Lease lease =
@@ -182,7 +204,7 @@ class RecordLimitsTest {
     void oneUploadWaitsForTheMemoryOfTheOthers() throws InterruptedException {
         MemoryBudget budget = new MemoryBudget(100);
         budget.tryReserve(100);
-        Publishers publishers = new Publishers(budget, () -> 0);
+        Publishers publishers = new Publishers(budget, () -> 0, () -> 0);
         Thread first = Thread.ofPlatform().daemon().start(() -> publishers.awaitRoom(50));
         TestNode.until(() -> first.getState() == Thread.State.TIMED_WAITING);
         publishers.awaitRoom(50);
