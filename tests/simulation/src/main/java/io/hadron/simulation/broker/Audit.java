@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -287,7 +288,7 @@ public final class Audit {
             for (NodeId member : group.replicas()) {
                 // A deposed leader may not know yet that this member has left the group.
                 if (now != null
-                        && now.isHeldBy(member)
+                        && hasStayed(member, log.term(), now)
                         && !holds(member, log.group(), last.getValue())) {
                     problem(
                             "R8: %s acknowledges %d for all, not held by %s"
@@ -295,6 +296,16 @@ public final class Audit {
                 }
             }
         }
+    }
+
+    /** A member that has left and come back began again with an empty log. */
+    private boolean hasStayed(NodeId member, long sinceTerm, ControlGroup now) {
+        return LongStream.rangeClosed(sinceTerm, now.term())
+                .mapToObj(term -> controller.inTerm(now.id().value(), term))
+                .allMatch(then ->
+                        then == null
+                                || then.replicas().contains(member)
+                                || then.establishedReplicas().contains(member));
     }
 
     /** Checks that the memory use of a process is within its limit (promise V3). */
