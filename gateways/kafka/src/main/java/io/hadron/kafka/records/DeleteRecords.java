@@ -34,7 +34,7 @@ import org.apache.kafka.common.requests.DeleteRecordsResponse;
 record DeleteRecords(Exchange<DeleteRecordsRequest> exchange, Targets targets) {
     private static final long PATIENCE_SECONDS = 30;
 
-    /** So many partitions wait for their replicas together, and share the syncs. */
+    /** The number of partitions that wait for their replicas together, and share the syncs. */
     private static final int AT_ONCE = 16;
 
     private record Deletion(DeleteRecordsPartitionResult answer, Future<Long> start) {
