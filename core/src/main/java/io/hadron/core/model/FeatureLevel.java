@@ -31,6 +31,8 @@ import java.util.List;
  *     marks between nodes, consumer entry 22</td></tr>
  * <tr><td>10</td><td>Kafka's protocol: long stream names and configs of group ids in the metadata,
  *     the stream of its groups, its transactions, control batches 104 to 106</td></tr>
+ * <tr><td>11</td><td>links and backups: links and mirrors in the metadata, terms without a start
+ *     batch, imported batches, installed progress of groups and pipelines</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -38,7 +40,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 10;
+    public static final int NEWEST = 11;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -66,6 +68,9 @@ public final class FeatureLevel {
     /** The first level with the Kafka listener. */
     public static final int KAFKA = 10;
 
+    /** The first level with links, mirrors and backups. */
+    public static final int MIRRORS = 11;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -79,7 +84,8 @@ public final class FeatureLevel {
                     "in pipelines a delayed event does not hold its key, events that match no trigger are counted, and ended instances beyond 1/8 of the heap are forgotten",
                     "roles, users, tokens, issuers, quotas and the system streams can be used",
                     "workers can run connectors, jobs and plugins",
-                    "streams can be compacted by key, and Kafka clients can connect");
+                    "streams can be compacted by key, and Kafka clients can connect",
+                    "streams can mirror another cluster, and a running cluster can be backed up");
 
     private FeatureLevel() {}
 
