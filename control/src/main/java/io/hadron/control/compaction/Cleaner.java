@@ -122,7 +122,7 @@ public final class Cleaner {
         if (plan == null) {
             ended(replica, () -> {});
         } else {
-            replica.compaction.prepare(() -> thread.execute(() -> start(replica, plan)));
+            replica.compaction.prepare(plan, () -> thread.execute(() -> start(replica, plan)));
         }
     }
 

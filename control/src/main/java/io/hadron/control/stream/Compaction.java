@@ -31,6 +31,7 @@ public final class Compaction {
     private final CompactionMachine machine;
     private byte @Nullable [] stored;
     private @Nullable MarkPoll poll;
+    private long passEnd;
     private Runnable onClose = () -> {};
     private volatile boolean closed;
     private volatile @Nullable String failure;
@@ -178,9 +179,19 @@ public final class Compaction {
      * Stores a checkpoint. The action runs when the store has the committed batches and their
      * {@link StoredTables}.
      */
-    public void prepare(Runnable then) {
+    public void prepare(PassPlan plan, Runnable then) {
+        passEnd = Math.max(passEnd, plan.end());
         partition.tables().checkpoint();
         store(then);
+    }
+
+    /** The furthest end of the passes that have begun since this replica was opened. */
+    long passEnd() {
+        return passEnd;
+    }
+
+    public Marks marks() {
+        return machine.offer();
     }
 
     public void finished(CleanPart result) {

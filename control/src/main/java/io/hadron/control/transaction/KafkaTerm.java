@@ -104,6 +104,10 @@ final class KafkaTerm {
                 }));
     }
 
+    void holdCommits(boolean held) {
+        step(() -> machine.holdCommits(held));
+    }
+
     void received(long group, KafkaTxItems items) {
         step(() -> {
             items.getEndedList().forEach(end -> machine.confirmed(group, KafkaEnds.marker(end)));

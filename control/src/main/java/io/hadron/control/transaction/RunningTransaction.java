@@ -69,6 +69,9 @@ final class RunningTransaction {
     private int nextSequence;
     private boolean open = true;
 
+    /** Whether the commit came in time, and waits only for the end of a hold. */
+    private boolean held;
+
     RunningTransaction(
             TransactionTerm term,
             TransactionChannel channel,
@@ -258,7 +261,7 @@ final class RunningTransaction {
     }
 
     private void proceed() {
-        while (open && !requests.isEmpty()) {
+        while (open && !held && !requests.isEmpty()) {
             Unanswered request = requests.element();
             TxRequest.Then then = request.header().getThen();
             if ((then == TxRequest.Then.TELL ? statements.placed() : statements.held())
@@ -273,9 +276,17 @@ final class RunningTransaction {
         }
     }
 
+    void holdEnded() {
+        if (open && held) {
+            decide();
+        }
+    }
+
     private void decide() {
-        if (ageMs() >= timeoutMs) {
+        if (!held && ageMs() >= timeoutMs) {
             expire();
+        } else if (term.gate().isHeld()) {
+            held = true;
         } else if (term.machine().decide(id, term.metadata().version())) {
             open = false;
         } else {
@@ -300,7 +311,7 @@ final class RunningTransaction {
     /** Rolls back if the time is over, or if an awaited answer will not come. */
     void tick(MetadataView view) {
         Unanswered oldest = requests.peek();
-        if (open && ageMs() >= timeoutMs) {
+        if (open && !held && ageMs() >= timeoutMs) {
             expire();
         } else if (open && oldest != null && statements.held() < oldest.end()) {
             int number = statements.held();

@@ -36,6 +36,10 @@ public final class TransactionDesk {
         this.term = term;
     }
 
+    public CommitGate gate() {
+        return term.gate();
+    }
+
     public KafkaDesk kafka() {
         return new KafkaDesk(term);
     }

@@ -59,6 +59,7 @@ final class TransactionTerm {
     private final DecisionLog log;
     private final TransactionMachine machine;
     private final KafkaTerm kafka;
+    private final CommitGate gate;
     private final Set<TransactionChannel> channels = new LinkedHashSet<>();
 
     /** The unfinished transactions that began in this term, oldest first. */
@@ -81,6 +82,7 @@ final class TransactionTerm {
         this.log = new DecisionLog(partition, services.clock(), this::committed);
         this.machine = new TransactionMachine(partition.transactions().decisions(), this::perform);
         this.kafka = new KafkaTerm(partition, services);
+        this.gate = new CommitGate(this, partition.log().term());
         keepTicking();
     }
 
@@ -247,6 +249,7 @@ final class TransactionTerm {
         List.copyOf(channels).forEach(channel -> channel.fail(failure));
         log.stop();
         kafka.stop(failure);
+        gate.stop(failure);
     }
 
     /** The failure of requests that the end of the term has cut off. */
@@ -279,6 +282,10 @@ final class TransactionTerm {
                 known == null || !known.isEstablished() ? null : view.node(known.leader());
         return nameOf(group)
                 + (leader == null || !leader.isUp() ? ": no leader" : " on node " + leader.id());
+    }
+
+    CommitGate gate() {
+        return gate;
     }
 
     KafkaTerm kafka() {

@@ -238,6 +238,11 @@ public final class TransactionMachine {
         return open.size() + deciding.size() + committing.size();
     }
 
+    /** Whether every participant has applied every commit that was decided. */
+    public boolean isApplied() {
+        return deciding.isEmpty() && committing.isEmpty();
+    }
+
     /** The ids of the committing transactions, oldest first. */
     public Set<Long> committing() {
         return Collections.unmodifiableSet(committing.keySet());

@@ -116,6 +116,17 @@ public final class KafkaMachine {
         return leftover != null;
     }
 
+    /** Makes new commits wait, or lets them go on. Aborts never wait. */
+    public void holdCommits(boolean held) {
+        lifecycle.setHeld(held);
+    }
+
+    /** Whether every partition has applied every commit that was decided. */
+    public boolean isApplied() {
+        return lifecycle.unfinished().stream()
+                .noneMatch(slot -> slot.row.isEnding() && slot.last().marker().commit());
+    }
+
     /** Ends overdue transactions, repeats markers, forgets idle ids, and logs the changed rows. */
     public void tick() {
         lifecycle.tick();

@@ -6,6 +6,7 @@ import io.hadron.core.transaction.kafka.KafkaEffect.Cause;
 import io.hadron.core.transaction.kafka.KafkaEffect.SendMarker;
 import io.hadron.core.transaction.kafka.ProducerRow.Last;
 import io.hadron.core.transaction.kafka.ProducerRow.Next;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,8 @@ final class Lifecycle {
     private final Surroundings world;
     private final Consumer<KafkaEffect> effects;
     private final Set<Slot> unfinished = new LinkedHashSet<>();
+    private final List<Runnable> heldCommits = new ArrayList<>();
+    private boolean held;
 
     Lifecycle(Slots slots, RowLog log, Surroundings world, Consumer<KafkaEffect> effects) {
         this.slots = slots;
@@ -177,9 +180,25 @@ final class Lifecycle {
         slot.parked.add(new Slot.Parked(world.nowMs() + PATIENCE_MS, ended, late));
     }
 
+    boolean isHeld() {
+        return held;
+    }
+
+    void afterHold(Runnable commit) {
+        heldCommits.add(commit);
+    }
+
+    void setHeld(boolean on) {
+        held = on;
+        List<Runnable> waiting = List.copyOf(heldCommits);
+        heldCommits.clear();
+        waiting.forEach(Runnable::run);
+    }
+
     void tick() {
         for (Slot slot : List.copyOf(unfinished)) {
-            if (slot.row.isOpen() && world.nowMs() >= slot.deadlineMs) {
+            // A commit that came in time must not expire while a backup holds it.
+            if (!held && slot.row.isOpen() && world.nowMs() >= slot.deadlineMs) {
                 abort(slot, Cause.TIMEOUT);
             } else if (slot.row.isEnding()) {
                 slot.ticks++;

@@ -155,6 +155,10 @@ record Requests(
     }
 
     private void decide(Slot slot, End end, Consumer<KafkaOutcome> answer) {
+        if (end.commit() && lifecycle.isHeld()) {
+            lifecycle.afterHold(() -> handle(end, answer));
+            return;
+        }
         lifecycle.end(slot, end.commit(), Cause.CLIENT);
         if (end.raisesEpoch()) {
             lifecycle.raiseEpoch(slot);
