@@ -1,0 +1,65 @@
+package io.hadron.operations.backup.format;
+
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import org.jspecify.annotations.Nullable;
+
+/** A file of a backup that is missing, damaged, foreign, or of a newer format. */
+public final class BadFile extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** The kinds of bad files. */
+    public enum Reason {
+        MISSING,
+        DAMAGED,
+        FOREIGN,
+        NEWER
+    }
+
+    private final String file;
+    private final Reason reason;
+
+    BadFile(String file, Reason reason, String problem) {
+        super((file + " " + problem).replaceAll("\\p{Cc}", "?"));
+        this.file = file;
+        this.reason = reason;
+    }
+
+    static BadFile missing(String file) {
+        return new BadFile(file, Reason.MISSING, "is missing");
+    }
+
+    public static BadFile damaged(String file, @Nullable String detail) {
+        return new BadFile(file, Reason.DAMAGED, "is damaged: " + detail);
+    }
+
+    static BadFile foreign(String file, String problem) {
+        return new BadFile(file, Reason.FOREIGN, problem);
+    }
+
+    /** Returns the name below the destination. */
+    public String file() {
+        return file;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+
+    /** Returns the failure of a command that needs the file. */
+    public OperationFailure failure() {
+        String advice =
+                switch (reason) {
+                    case MISSING, DAMAGED ->
+                            "put the file back from a copy; hadron backup verify lists the affected points, and --at chooses another one";
+                    case FOREIGN ->
+                            "a destination holds the backups of one cluster and nothing else: check DEST, or move the file away";
+                    case NEWER -> "use the version of Hadron that wrote it, or a newer one";
+                };
+        return new OperationFailure(
+                reason == Reason.FOREIGN ? FailureKind.CONFLICT : FailureKind.FAILED,
+                String.valueOf(getMessage()),
+                advice,
+                this);
+    }
+}

@@ -1,0 +1,237 @@
+package io.hadron.operations.backup.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * The bytes of {@link Contents}: lines of JSON in gzip, so that no reader builds one large tree.
+ */
+final class ContentsCodec {
+    private static final int MAX_LINE_BYTES = 4 << 20;
+    private static final int MAX_LINE_TOKENS = 250_000;
+    private static final int MAX_PARTITIONS = 10_000;
+    private static final Pattern STREAM = Pattern.compile("[-a-z0-9]{1,63}/[-\\w.~]{1,249}");
+    private static final Pattern NAME = Pattern.compile("[-\\w.~]{0,249}");
+
+    private final List<String> selection = new ArrayList<>();
+    private final List<SavedDocument> documents = new ArrayList<>();
+    private final Map<Long, SavedStream> streams = new LinkedHashMap<>();
+    private final Set<String> names = new HashSet<>();
+    private final List<SavedProgress> progress = new ArrayList<>();
+
+    private ContentsCodec() {}
+
+    static byte[] encode(Contents contents) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new BufferedOutputStream(new GZIPOutputStream(bytes))) {
+            write(out, contents.selection(), name -> line("selected").put("name", name));
+            write(out, contents.documents(), ContentsCodec::json);
+            write(out, contents.streams(), ContentsCodec::json);
+            write(out, contents.progress(), ContentsCodec::json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static <T> void write(OutputStream out, List<T> items, Function<T, ObjectNode> json)
+            throws IOException {
+        for (T item : items) {
+            Json.write(json.apply(item), out);
+            out.write('\n');
+        }
+    }
+
+    private static ObjectNode line(String type) {
+        return Json.object().put("type", type);
+    }
+
+    private static ObjectNode json(SavedDocument document) {
+        ObjectRef ref = document.ref();
+        return line("document")
+                .put("kind", ref.kind())
+                .put("namespace", ref.namespace())
+                .put("name", ref.name())
+                .put("yaml", document.yaml())
+                .put("paused", document.paused());
+    }
+
+    private static ObjectNode json(SavedStream stream) {
+        ObjectNode line =
+                line("stream")
+                        .put("name", stream.name())
+                        .put("id", stream.id())
+                        .put("maxRecordBytes", stream.maxRecordBytes());
+        ArrayNode items = line.putArray("partitions");
+        for (SavedPartition partition : stream.partitions()) {
+            items.addObject()
+                    .put("first", partition.first())
+                    .put("end", partition.end())
+                    .put("settledEnd", partition.settledEnd())
+                    .put("proof", partition.proof())
+                    .put("commonMark", partition.commonMark())
+                    .put("lostOffsets", partition.lostOffsets());
+        }
+        return line;
+    }
+
+    private static ObjectNode json(SavedProgress progress) {
+        ObjectNode line =
+                line("progress")
+                        .put("stream", progress.partition().stream())
+                        .put("partition", progress.partition().partition())
+                        .put("owner", progress.owner().name())
+                        .put("name", progress.name())
+                        .put("head", progress.head())
+                        .put("metadata", progress.metadata());
+        ArrayNode bounds = line.putArray("unfinished");
+        OffsetRanges ranges = progress.unfinished();
+        for (int i = 0; i < ranges.size(); i++) {
+            bounds.add(ranges.from(i)).add(ranges.to(i));
+        }
+        return line;
+    }
+
+    /** Reads contents whose text has at most {@code maxBytes}. */
+    static Contents decode(String file, ByteBuffer bytes, long maxBytes) {
+        ContentsCodec read = new ContentsCodec();
+        try (InputStream in =
+                new GZIPInputStream(
+                        new ByteArrayInputStream(
+                                bytes.array(), bytes.arrayOffset(), bytes.limit()))) {
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            byte[] chunk = new byte[16 << 10];
+            long total = 0;
+            for (int count = in.read(chunk); count > 0; count = in.read(chunk)) {
+                total += count;
+                if (total > maxBytes) {
+                    throw OperationFailure.failed(
+                            file
+                                    + " has more than "
+                                    + Figures.size(maxBytes)
+                                    + " of documents and progress",
+                            "give the command more memory, as in HADRON_HEAP=-Xmx2g");
+                }
+                read.split(chunk, count, line);
+            }
+            Fields.require(line.size() == 0, "its contents end within a line");
+        } catch (IOException | IllegalArgumentException e) {
+            throw BadFile.damaged(file, e.getMessage());
+        }
+        return new Contents(
+                read.selection, read.documents, List.copyOf(read.streams.values()), read.progress);
+    }
+
+    static Contents decode(String file, ByteBuffer bytes) {
+        return decode(file, bytes, Runtime.getRuntime().maxMemory() / 6);
+    }
+
+    private void split(byte[] chunk, int count, ByteArrayOutputStream line) {
+        int from = 0;
+        for (int i = 0; i < count; i++) {
+            if (chunk[i] == '\n') {
+                line.write(chunk, from, i - from);
+                add(Fields.parse(line.toString(StandardCharsets.UTF_8), MAX_LINE_TOKENS));
+                line.reset();
+                from = i + 1;
+            }
+        }
+        line.write(chunk, from, count - from);
+        Fields.require(line.size() <= MAX_LINE_BYTES, "a line of its contents is too long");
+    }
+
+    private void add(JsonNode line) {
+        switch (Fields.text(line, "type")) {
+            case "selected" -> selection.add(Fields.text(line, "name"));
+            case "document" ->
+                    documents.add(
+                            new SavedDocument(
+                                    new ObjectRef(
+                                            Fields.text(line, "kind", NAME),
+                                            Fields.text(line, "namespace", NAME),
+                                            Fields.text(line, "name", NAME)),
+                                    Fields.text(line, "yaml"),
+                                    line.path("paused").asBoolean()));
+            case "stream" -> addStream(line);
+            case "progress" -> addProgress(line);
+            default -> throw new IllegalArgumentException("its contents have an unknown line");
+        }
+    }
+
+    private void addStream(JsonNode line) {
+        List<SavedPartition> partitions = new ArrayList<>();
+        for (JsonNode item : line.path("partitions")) {
+            partitions.add(
+                    new SavedPartition(
+                            Fields.number(item, "first"),
+                            Fields.number(item, "end"),
+                            Fields.number(item, "settledEnd"),
+                            Fields.text(item, "proof"),
+                            Fields.number(item, "commonMark"),
+                            Fields.number(item, "lostOffsets")));
+        }
+        Fields.require(partitions.size() <= MAX_PARTITIONS, "a stream has too many partitions");
+        SavedStream stream =
+                new SavedStream(
+                        Fields.text(line, "name", STREAM),
+                        Fields.number(line, "id"),
+                        (int) Fields.number(line, "maxRecordBytes", 0, Integer.MAX_VALUE),
+                        partitions);
+        Fields.require(
+                streams.put(stream.id(), stream) == null && names.add(stream.name()),
+                "it lists a stream twice");
+    }
+
+    private void addProgress(JsonNode line) {
+        SavedStream stream = streams.get(Fields.number(line, "stream"));
+        if (stream == null) {
+            throw new IllegalArgumentException("it has progress on a stream that it lacks");
+        }
+        int partition = (int) Fields.number(line, "partition", 0, stream.partitions().size() - 1L);
+        long head = Fields.number(line, "head");
+        JsonNode bounds = line.path("unfinished");
+        OffsetRanges.Builder unfinished = OffsetRanges.builder();
+        long last = 0;
+        for (int i = 0; i < bounds.size(); i += 2) {
+            long from = bounds.path(i).asLong(-1);
+            long to = bounds.path(i + 1).asLong(-1);
+            Fields.require(
+                    last <= from && from < to && to <= head, "unfinished offsets are out of order");
+            unfinished.add(from, to);
+            last = to;
+        }
+        progress.add(
+                new SavedProgress(
+                        new PartitionKey(stream.id(), partition),
+                        SavedProgress.Owner.valueOf(Fields.text(line, "owner", NAME)),
+                        Fields.text(line, "name"),
+                        head,
+                        unfinished.build(),
+                        Fields.text(line, "metadata")));
+    }
+}

@@ -1,0 +1,135 @@
+package io.hadron.operations.backup.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.operations.Json;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The bytes of a manifest: one JSON object whose last field is the checksum of the bytes before it.
+ */
+final class ManifestCodec {
+    static final int FORMAT = 1;
+    static final int MAX_PACKS = 100_000;
+    static final int MAX_BYTES = 20 << 20;
+
+    /** Every format begins with its number, and may change all the rest. */
+    private static final Pattern START =
+            Pattern.compile("\\s*\\{\\s*\"format\"\\s*:\\s*([0-9]{1,18})");
+
+    private static final Pattern CLUSTER = Pattern.compile("\\P{Cc}{1,200}");
+    private static final int TRAILER_BYTES = trailer("").length() + 2 * Sha256.BYTES;
+
+    private ManifestCodec() {}
+
+    static byte[] encode(Manifest.Lineage lineage, Instant time, int streams, List<Pack> packs) {
+        ObjectNode root =
+                Json.object()
+                        .put("format", FORMAT)
+                        .put("cluster", lineage.cluster())
+                        .put("chain", lineage.chain())
+                        .put("point", lineage.point())
+                        .put("parent", lineage.parent())
+                        .put("time", time.toString())
+                        .put("streams", streams);
+        ArrayNode items = root.putArray("packs");
+        for (Pack pack : packs) {
+            items.addObject()
+                    .put("file", pack.file())
+                    .put("size", pack.size())
+                    .put("pieces", pack.pieces())
+                    .put("sha256", pack.sha256());
+        }
+        return seal(root);
+    }
+
+    static byte[] seal(ObjectNode root) {
+        String json = Json.compact(root);
+        String body = json.substring(0, json.length() - 1);
+        return (body + trailer(Sha256.of(StandardCharsets.UTF_8.encode(body))))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String trailer(String sha256) {
+        return ",\"sha256\":\"" + sha256 + "\"}\n";
+    }
+
+    static Manifest decode(String file, ByteBuffer bytes) {
+        String text = StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+        Matcher start = START.matcher(text);
+        if (start.lookingAt() && Long.parseLong(start.group(1)) > FORMAT) {
+            throw new BadFile(
+                    file,
+                    BadFile.Reason.NEWER,
+                    "has the newer format "
+                            + start.group(1)
+                            + ", and this version reads format "
+                            + FORMAT);
+        }
+        String sha256 = Sha256.of(bytes.slice(0, Math.max(0, bytes.limit() - TRAILER_BYTES)));
+        try {
+            Fields.require(text.endsWith(trailer(sha256)), "its checksum is wrong");
+            JsonNode root = Fields.parse(text, 10 * MAX_PACKS + 100);
+            Fields.number(root, "format", FORMAT, FORMAT);
+            Manifest.Lineage lineage = lineage(root);
+            Fields.require(
+                    file.equals(FileName.manifest(lineage.chain(), lineage.point())),
+                    "it is the manifest of point "
+                            + lineage.point()
+                            + " in chain "
+                            + lineage.chain());
+            return new Manifest(
+                    lineage,
+                    Instant.parse(Fields.text(root, "time")),
+                    (int) Fields.number(root, "streams", 0, Integer.MAX_VALUE),
+                    packs(root, lineage),
+                    sha256,
+                    bytes.limit());
+        } catch (IllegalArgumentException e) {
+            throw BadFile.damaged(file, e.getMessage());
+        } catch (DateTimeException e) {
+            throw BadFile.damaged(file, "its time is invalid");
+        }
+    }
+
+    private static Manifest.Lineage lineage(JsonNode root) {
+        long chain = Fields.number(root, "chain", 1, FileName.MAX_POINT);
+        long point = Fields.number(root, "point", chain, FileName.MAX_POINT);
+        return new Manifest.Lineage(
+                Fields.text(root, "cluster", CLUSTER),
+                chain,
+                point,
+                point == chain ? "" : Fields.text(root, "parent", Sha256.FORM));
+    }
+
+    private static List<Pack> packs(JsonNode root, Manifest.Lineage lineage) {
+        List<Pack> packs = new ArrayList<>();
+        for (JsonNode item : root.path("packs")) {
+            String file = Fields.text(item, "file");
+            FileName name = FileName.parse(file);
+            Fields.require(
+                    name != null
+                            && file.equals(
+                                    FileName.pack(
+                                            lineage.chain(),
+                                            lineage.point(),
+                                            name.run(),
+                                            packs.size())),
+                    "it names a file that is no pack of this point");
+            int pieces = (int) Fields.number(item, "pieces", 1, Pack.MAX_PIECES);
+            long size =
+                    Fields.number(item, "size", (long) pieces * Piece.ENTRY_BYTES, Pack.MAX_BYTES);
+            packs.add(new Pack(file, size, pieces, Fields.text(item, "sha256", Sha256.FORM)));
+        }
+        Fields.require(!packs.isEmpty(), "it names no pack");
+        return packs;
+    }
+}

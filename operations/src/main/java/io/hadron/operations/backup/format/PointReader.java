@@ -1,0 +1,257 @@
+package io.hadron.operations.backup.format;
+
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.GapBatch;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
+
+/**
+ * Reads the records of some streams at one point. The plan takes about one byte for each piece of
+ * the chain, and the indexes are read again when they are needed.
+ */
+public final class PointReader {
+    private static final int UNUSED = 0;
+    private static final int WHOLE = 1;
+
+    /** Takes the whole batches of a piece, in the order of each partition's offsets. */
+    public interface Sink {
+        void accept(PartitionKey partition, ByteBuffer batches);
+    }
+
+    /**
+     * Has a varint for each piece, last piece first: UNUSED, or WHOLE plus its replaced offsets.
+     */
+    private record Step(Pack pack, ByteBuffer uses) {}
+
+    /** The offsets of a partition that no later piece has. */
+    private static final class Need {
+        final long first;
+        long end;
+
+        Need(SavedPartition saved) {
+            first = saved.first();
+            end = saved.end();
+        }
+    }
+
+    private final Catalog catalog;
+    private final Map<PartitionKey, Need> needs = new HashMap<>();
+    private final Deque<Step> steps = new ArrayDeque<>();
+    private long bytes;
+
+    private PointReader(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /**
+     * Finds the pieces of the streams, from the newest pack to the oldest, and checks them.
+     *
+     * @param chain the manifests from the full point to the wanted one
+     * @param wholePacks whether to check the unneeded pieces too, except in packs whose records are
+     *     all unneeded
+     * @param checked gets the bytes as they are checked
+     * @throws BadFile if the streams cannot be restored
+     */
+    public static PointReader check(
+            Catalog catalog,
+            List<Manifest> chain,
+            List<SavedStream> streams,
+            boolean wholePacks,
+            LongConsumer checked) {
+        PointReader point = new PointReader(catalog);
+        for (SavedStream stream : streams) {
+            for (int index = 0; index < stream.partitions().size(); index++) {
+                point.needs.put(
+                        new PartitionKey(stream.id(), index),
+                        new Need(stream.partitions().get(index)));
+            }
+        }
+        try (ReadAhead indexes = new ReadAhead(Catalog::refuse);
+                ReadAhead pieces = new ReadAhead(Catalog::refuse)) {
+            for (Manifest manifest : chain.reversed()) {
+                for (Pack pack : manifest.packs().reversed()) {
+                    indexes.add(
+                            PackReader.weight(pack),
+                            () -> new PackReader(catalog, pack),
+                            reader -> point.check(reader, wholePacks, pieces, checked));
+                }
+            }
+            indexes.finish();
+            pieces.finish();
+        }
+        point.needs.forEach((key, need) -> {
+            if (need.end > need.first) {
+                throw hole(chain.getLast().file(), key, need.first, need.end);
+            }
+        });
+        return point;
+    }
+
+    private void check(
+            PackReader reader, boolean wholePacks, ReadAhead reads, LongConsumer checked) {
+        Step step = plan(reader);
+        Map<Piece, Long> ends = ends(step, reader);
+        if (!ends.isEmpty()) {
+            steps.addFirst(step);
+        }
+        boolean all =
+                wholePacks
+                        && (!ends.isEmpty()
+                                || reader.pieces().getFirst().stream() == Piece.CONTENTS);
+        reader.read(
+                all ? reader.pieces() : List.copyOf(ends.keySet()),
+                reads,
+                (piece, batches) -> {
+                    Long end = ends.get(piece);
+                    if (end != null) {
+                        cut(
+                                step.pack(),
+                                batches,
+                                need(piece).first,
+                                end,
+                                part -> bytes += part.remaining());
+                    }
+                    checked.accept(batches.limit());
+                });
+    }
+
+    private Step plan(PackReader reader) {
+        ByteArrayOutputStream uses = new ByteArrayOutputStream();
+        for (Piece piece : reader.pieces().reversed()) {
+            Need need = needs.get(piece.key());
+            long use = UNUSED;
+            if (need != null && need.end > Math.max(need.first, piece.base())) {
+                if (piece.end() < need.end) {
+                    throw hole(reader.pack().file(), piece.key(), piece.end(), need.end);
+                }
+                use = WHOLE + piece.end() - need.end;
+                need.end = piece.base();
+            }
+            for (; use > 0x7f; use >>>= 7) {
+                uses.write((int) use | 0x80);
+            }
+            uses.write((int) use);
+        }
+        return new Step(reader.pack(), ByteBuffer.wrap(uses.toByteArray()));
+    }
+
+    /**
+     * Returns the needed pieces in the order of the pack, each with the end of its needed offsets.
+     */
+    private static Map<Piece, Long> ends(Step step, PackReader reader) {
+        LinkedHashMap<Piece, Long> ends = new LinkedHashMap<>();
+        ByteBuffer uses = step.uses().duplicate();
+        for (Piece piece : reader.pieces().reversed()) {
+            long use = 0;
+            for (int shift = 0, next = -1; next < 0; shift += 7) {
+                next = uses.get();
+                use |= (next & 0x7fL) << shift;
+            }
+            if (use != UNUSED) {
+                ends.putFirst(piece, piece.end() - (use - WHOLE));
+            }
+        }
+        return ends;
+    }
+
+    /** Returns the size of all batches. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /**
+     * Reads the batches, and checks them again. A partition's first batch may begin below the
+     * offset that is asked for, unless the batch is a gap.
+     *
+     * @param from the first wanted offset of a partition
+     * @param skipped gets the bytes of the pieces below those offsets
+     */
+    public void read(ToLongFunction<PartitionKey> from, Sink sink, LongConsumer skipped) {
+        try (ReadAhead indexes = new ReadAhead(Catalog::refuse);
+                ReadAhead pieces = new ReadAhead(Catalog::refuse)) {
+            for (Step step : steps) {
+                indexes.add(
+                        PackReader.weight(step.pack()),
+                        () -> new PackReader(catalog, step.pack()),
+                        reader -> {
+                            Map<Piece, Long> ends = ends(step, reader);
+                            List<Piece> wanted = new ArrayList<>();
+                            ends.forEach((piece, end) -> {
+                                if (end > from.applyAsLong(piece.key())) {
+                                    wanted.add(piece);
+                                } else {
+                                    skipped.accept(piece.place().length());
+                                }
+                            });
+                            reader.read(
+                                    wanted,
+                                    pieces,
+                                    (piece, batches) ->
+                                            cut(
+                                                    step.pack(),
+                                                    batches,
+                                                    Math.max(
+                                                            need(piece).first,
+                                                            from.applyAsLong(piece.key())),
+                                                    Objects.requireNonNull(ends.get(piece)),
+                                                    part -> sink.accept(piece.key(), part)));
+                        });
+            }
+            indexes.finish();
+            pieces.finish();
+        }
+    }
+
+    private Need need(Piece piece) {
+        return Objects.requireNonNull(needs.get(piece.key()));
+    }
+
+    private static void cut(
+            Pack pack, ByteBuffer batches, long from, long end, Consumer<ByteBuffer> parts) {
+        BatchView batch = new BatchView();
+        int start = 0;
+        int at = 0;
+        while (at < batches.limit() && batch.wrap(batches, at).nextOffset() <= end) {
+            at += batch.sizeBytes();
+            if (batch.nextOffset() <= from) {
+                start = at;
+            } else if (batch.baseOffset() < from && GapBatch.is(batch)) {
+                parts.accept(GapBatch.cut(batch, from, end));
+                start = at;
+            }
+        }
+        if (at > start) {
+            parts.accept(batches.slice(start, at - start));
+        }
+        if (at < batches.limit() && batch.baseOffset() < end) {
+            if (!GapBatch.is(batch)) {
+                throw BadFile.damaged(pack.file(), "offset " + end + " lies within a batch");
+            }
+            parts.accept(GapBatch.cut(batch, from, end));
+        }
+    }
+
+    private static BadFile hole(String file, PartitionKey key, long from, long to) {
+        return BadFile.damaged(
+                file,
+                "its chain lacks the offsets "
+                        + from
+                        + " to "
+                        + (to - 1)
+                        + " in partition "
+                        + key.partition()
+                        + " of the stream with id "
+                        + key.stream());
+    }
+}

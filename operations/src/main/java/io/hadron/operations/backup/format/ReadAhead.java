@@ -1,0 +1,81 @@
+package io.hadron.operations.backup.format;
+
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs reads on a few threads, and hands over their results in order. One thread uses it. */
+final class ReadAhead implements AutoCloseable {
+    private static final int THREADS = 8;
+    private static final int MAX_READS = 64;
+    private static final long MAX_BYTES = 24 << 20;
+
+    private record Read(long bytes, Runnable handOver) {}
+
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(
+                    THREADS, Thread.ofPlatform().daemon().name("hadron-backup-read-", 0).factory());
+    private final Deque<Read> reads = new ArrayDeque<>();
+    private final Consumer<BadFile> onBadFile;
+    private long bytes;
+
+    ReadAhead(Consumer<BadFile> onBadFile) {
+        this.onBadFile = onBadFile;
+    }
+
+    /** Starts a read whose result takes {@code size} bytes of memory. A large read runs alone. */
+    <T> void add(long size, Supplier<T> read, Consumer<T> then) {
+        while (!reads.isEmpty() && (reads.size() >= MAX_READS || bytes + size > MAX_BYTES)) {
+            handOver();
+        }
+        Future<T> result = threads.submit(read::get);
+        bytes += size;
+        reads.add(new Read(size, () -> then.accept(await(result))));
+    }
+
+    void finish() {
+        while (!reads.isEmpty()) {
+            handOver();
+        }
+    }
+
+    private void handOver() {
+        Read read = reads.remove();
+        bytes -= read.bytes();
+        try {
+            read.handOver().run();
+        } catch (BadFile e) {
+            onBadFile.accept(e);
+        }
+    }
+
+    /** Returns the result of a task, or throws its failure. */
+    static <T> T await(Future<T> result) {
+        try {
+            return result.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OperationFailure(
+                    FailureKind.FAILED, "the command was interrupted", "run it again", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,23 @@
+package io.hadron.operations.backup.format;
+
+/**
+ * A partition at a point, which restores the offsets from {@code first} up to {@code end}.
+ *
+ * @param settledEnd the offset at which the next point goes on: the first open intent, or the end
+ * @param proof the proof of continuity for the next point; empty = none
+ * @param commonMark the common mark of key compaction when the partition's copy began
+ * @param lostOffsets the offsets that retention removed before this point could save them
+ */
+public record SavedPartition(
+        long first, long end, long settledEnd, String proof, long commonMark, long lostOffsets) {
+    public SavedPartition {
+        Fields.require(
+                first >= 0
+                        && first <= end
+                        && settledEnd >= 0
+                        && settledEnd <= end
+                        && commonMark >= 0
+                        && lostOffsets >= 0,
+                "the offsets of a partition are invalid");
+    }
+}

@@ -1,0 +1,20 @@
+package io.hadron.operations.backup.format;
+
+import java.util.List;
+
+/**
+ * A stream whose records a point has.
+ *
+ * @param partitions the partitions, by index
+ */
+public record SavedStream(
+        String name, long id, int maxRecordBytes, List<SavedPartition> partitions) {
+    public SavedStream {
+        partitions = List.copyOf(partitions);
+    }
+
+    /** Returns true if the stream belongs to a connector, job, account or plugin. */
+    public boolean isOwned() {
+        return name.contains("~");
+    }
+}

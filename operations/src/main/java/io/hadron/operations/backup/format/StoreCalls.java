@@ -1,0 +1,52 @@
+package io.hadron.operations.backup.format;
+
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.store.BackupStore;
+import java.io.IOException;
+
+/** Turns the failures of a store into the failures of a command. */
+public final class StoreCalls {
+    /** A call to a store, with a result. */
+    public interface Question<T> {
+        T ask() throws IOException;
+    }
+
+    /** A call to a store. */
+    public interface Order {
+        void give() throws IOException;
+    }
+
+    private StoreCalls() {}
+
+    public static <T> T get(Question<T> question) {
+        try {
+            return question.ask();
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    public static void run(Order order) {
+        try {
+            order.give();
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    public static OperationFailure failure(IOException e) {
+        String message = String.valueOf(e.getMessage());
+        return e instanceof BackupStore.Taken
+                ? new OperationFailure(
+                        FailureKind.CONFLICT,
+                        message,
+                        "let one hadron backup run write to a destination at a time",
+                        e)
+                : new OperationFailure(
+                        FailureKind.FAILED,
+                        message,
+                        "check the destination, and repeat the command",
+                        e);
+    }
+}

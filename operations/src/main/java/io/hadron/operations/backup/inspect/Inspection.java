@@ -1,0 +1,163 @@
+package io.hadron.operations.backup.inspect;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.backup.format.BadFile;
+import io.hadron.operations.backup.format.Catalog;
+import io.hadron.operations.backup.format.Chain;
+import io.hadron.operations.backup.format.ChainCheck;
+import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.store.BackupStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The work of {@code hadron backup list} and {@code verify}. */
+public final class Inspection {
+    private static final int MAX_NOTES = 100;
+
+    private final Catalog catalog;
+    private final List<ChainCheck> checks;
+
+    private Inspection(Catalog catalog, List<ChainCheck> checks) {
+        this.catalog = catalog;
+        this.checks = checks;
+    }
+
+    /** Lists the points, oldest first. Reads no pack, but reports a missing or cut one. */
+    public static Report<List<ObjectNode>> list(BackupStore store, Consumer<String> say) {
+        try (var _ = new StatusLines(say, "Reading the manifests")) {
+            Inspection all = ofAll(Catalog.read(store));
+            return all.report(all.manifests().map(Manifest::json).toList());
+        }
+    }
+
+    /**
+     * Checks every byte of all points, or of the point at a time and the points that it rests on.
+     */
+    public static Report<ObjectNode> verify(
+            BackupStore store, @Nullable Instant at, Consumer<String> say) {
+        try (StatusLines status = new StatusLines(say, "Reading the manifests")) {
+            Catalog catalog = Catalog.read(store);
+            if (catalog.chains().isEmpty()) {
+                throw PointChoice.nothing(catalog);
+            }
+            Inspection chosen =
+                    at == null
+                            ? ofAll(catalog)
+                            : new Inspection(
+                                    catalog, List.of(PointChoice.choose(catalog, at, say)));
+            long bytes = chosen.manifests().mapToLong(Manifest::bytes).sum();
+            LongConsumer read = status.step("Verifying", bytes);
+            chosen.checks.forEach(check -> check.readPacks(read));
+            List<ObjectNode> problems = chosen.problems();
+            ObjectNode json =
+                    Json.object()
+                            .put("ok", problems.isEmpty())
+                            .put("points", chosen.manifests().count())
+                            .put("bytes", bytes);
+            json.putArray("problems").addAll(problems);
+            return chosen.report(json);
+        }
+    }
+
+    private static Inspection ofAll(Catalog catalog) {
+        Inspection all =
+                new Inspection(
+                        catalog,
+                        catalog.chains().stream()
+                                .map(chain -> ChainCheck.of(catalog, chain))
+                                .toList());
+        all.manifests()
+                .findFirst()
+                .ifPresent(oldest -> all.checks.forEach(check -> check.checkCluster(oldest)));
+        return all;
+    }
+
+    private Stream<Manifest> manifests() {
+        return checks.stream().flatMap(check -> check.manifests().stream());
+    }
+
+    private List<ObjectNode> problems() {
+        List<ObjectNode> problems = new ArrayList<>();
+        for (ChainCheck check : checks) {
+            for (BadFile file : check.badFiles()) {
+                Chain affected = check.affected(file);
+                problems.add(
+                        json(file)
+                                .put("firstPoint", affected.first())
+                                .put("lastPoint", affected.last()));
+            }
+        }
+        catalog.foreign()
+                .forEach(file ->
+                        problems.add(json(file).putNull("firstPoint").putNull("lastPoint")));
+        return problems;
+    }
+
+    private static ObjectNode json(BadFile file) {
+        return Json.object()
+                .put("file", file.file())
+                .put("reason", file.reason().name().toLowerCase(Locale.ROOT))
+                .put("problem", file.getMessage());
+    }
+
+    private static String line(ObjectNode problem) {
+        long first = problem.path("firstPoint").asLong();
+        long last = problem.path("lastPoint").asLong();
+        String points =
+                last - first > 5
+                        ? first + " to " + last
+                        : LongStream.rangeClosed(first, last)
+                                .mapToObj(Long::toString)
+                                .collect(Collectors.joining(", "));
+        return problem.path("problem").asText()
+                + (first == 0 ? "." : ". Affected points: " + points + ".");
+    }
+
+    private <T> Report<T> report(T json) {
+        List<String> notes =
+                Stream.concat(
+                                problems().stream().map(Inspection::line),
+                                checks.stream()
+                                        .flatMap(check -> check.strays().stream())
+                                        .map(file -> "warning: " + file + " belongs to no point."))
+                        .limit(MAX_NOTES)
+                        .toList();
+        Report<T> report =
+                Report.of(json, notes)
+                        .withNoteIf(
+                                catalog.hasLeftovers(),
+                                "A run is at work or was stopped. Its unfinished files affect no point.");
+        List<BadFile> bad =
+                Stream.concat(
+                                checks.stream().flatMap(check -> check.badFiles().stream()),
+                                catalog.foreign().stream())
+                        .sorted(
+                                Comparator.comparing(
+                                        file -> file.reason() == BadFile.Reason.FOREIGN))
+                        .toList();
+        if (bad.isEmpty()) {
+            return checks.isEmpty() ? report.withFailure(PointChoice.nothing(catalog)) : report;
+        }
+        OperationFailure worst = bad.getFirst().failure();
+        return report.withFailure(
+                new OperationFailure(
+                        worst.kind(),
+                        bad.size() == 1
+                                ? worst.text()
+                                : Figures.count(bad.size()) + " files are bad. " + worst.text(),
+                        worst.advice()));
+    }
+}
