@@ -206,6 +206,9 @@ final class Walls {
                 // A pushed jar is checked in a temporary file, whose name no caller chooses.
                 .and()
                 .haveNameNotMatching(".*\\.operations\\.plugin\\.(PluginFile|JarCheck)")
+                // Backups have no route, so only a command line names their directory.
+                .and()
+                .resideOutsideOfPackage("io.hadron.operations.backup.store")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(

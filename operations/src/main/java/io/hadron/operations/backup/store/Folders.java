@@ -1,0 +1,40 @@
+package io.hadron.operations.backup.store;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Changes of directories that survive a power cut. */
+final class Folders {
+    private Folders() {}
+
+    static void create(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        if (parent != null && !Files.isDirectory(folder)) {
+            create(parent);
+            Files.createDirectories(folder);
+            sync(parent);
+        }
+    }
+
+    /** Creates a folder that only its owner can enter. An existing folder keeps its mode. */
+    static void createPrivate(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        if (parent != null && !Files.isDirectory(folder)) {
+            create(parent);
+            Files.createDirectories(
+                    folder,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+            sync(parent);
+        }
+    }
+
+    static void sync(Path folder) throws IOException {
+        try (FileChannel channel = FileChannel.open(folder)) {
+            channel.force(true);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.hadron.operations.backup.store;
+
+import java.io.IOException;
+
+/** The rules for names that all stores share. */
+final class StoreNames {
+    static final String LOCK = ".hadron-lock";
+
+    /** A longer listing would not fit into a heap of 256 MiB beside the work. */
+    private static final int MAX_FILES = 500_000;
+
+    private StoreNames() {}
+
+    /** Refuses a name that could leave the store: names may come from a manifest. */
+    static String checked(String name) throws IOException {
+        for (String part : name.split("/", -1)) {
+            if (part.isEmpty()
+                    || part.equals(".")
+                    || part.equals("..")
+                    || part.chars().anyMatch(c -> c < ' ' || c == '\\')) {
+                throw new IOException("'" + name + "' is not the name of a file in a backup");
+            }
+        }
+        return name;
+    }
+
+    static void checkCount(int files, String location) throws IOException {
+        if (files > MAX_FILES) {
+            throw new IOException(
+                    location
+                            + " has more than "
+                            + MAX_FILES
+                            + " files; give each backup a folder of its own");
+        }
+    }
+
+    static BackupStore.Taken locked(String location) {
+        return new BackupStore.Taken("another backup run writes to " + location);
+    }
+}
