@@ -1,0 +1,48 @@
+package io.hadron.operations.backup.store;
+
+import io.hadron.operations.OperationFailure;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the store that a command line names. */
+public final class BackupStores {
+    private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:/|(?i:s3:)");
+    private static final String FORMS = "Name a directory, or s3://bucket/prefix.";
+
+    private BackupStores() {}
+
+    /**
+     * Checks the arguments, without touching the store.
+     *
+     * @param environment the source of the {@code AWS_} variables
+     * @param say receives a line for each long wait
+     */
+    public static BackupStore open(
+            String destination,
+            @Nullable String endpoint,
+            Map<String, String> environment,
+            Consumer<String> say) {
+        if (destination.startsWith(S3Place.SCHEME)) {
+            S3Place place = S3Place.of(destination, endpoint, environment);
+            return new S3Store(place, environment, S3Times.USUAL, say);
+        }
+        if (destination.isBlank() || URL.matcher(destination).lookingAt()) {
+            throw OperationFailure.usage("'" + destination + "' is not a place for backups", FORMS);
+        }
+        if (endpoint != null) {
+            throw OperationFailure.usage(
+                    "--endpoint is for S3, but '" + destination + "' is a directory",
+                    "Write s3://bucket/prefix, or leave out --endpoint.");
+        }
+        try {
+            return new DirectoryStore(Path.of(destination));
+        } catch (InvalidPathException e) {
+            throw OperationFailure.usage(
+                    "'" + destination + "' is not a path: " + e.getReason(), FORMS);
+        }
+    }
+}

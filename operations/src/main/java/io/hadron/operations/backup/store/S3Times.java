@@ -1,0 +1,29 @@
+package io.hadron.operations.backup.store;
+
+import java.io.InterruptedIOException;
+import java.time.Duration;
+
+/**
+ * The waits of the S3 store.
+ *
+ * @param pause before the first repeat of a request; it doubles each time
+ * @param silence after which a request without progress is given up
+ * @param lease after which a lock that was not renewed may be taken
+ */
+record S3Times(Duration pause, Duration silence, Duration lease) {
+    static final S3Times USUAL =
+            new S3Times(Duration.ofMillis(250), Duration.ofSeconds(30), Duration.ofSeconds(15));
+
+    static void sleep(Duration time) throws InterruptedIOException {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException _) {
+            throw interrupted();
+        }
+    }
+
+    static InterruptedIOException interrupted() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("interrupted while waiting for S3");
+    }
+}
