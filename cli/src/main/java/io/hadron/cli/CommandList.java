@@ -5,6 +5,7 @@ import io.hadron.cli.access.LogoutCommand;
 import io.hadron.cli.access.TokenCommand;
 import io.hadron.cli.access.UserCommand;
 import io.hadron.cli.access.WhoAmICommand;
+import io.hadron.cli.backup.BackupCommand;
 import io.hadron.cli.cluster.ClusterCommand;
 import io.hadron.cli.cluster.NodeCommand;
 import io.hadron.cli.connector.ConnectorCommand;
@@ -69,6 +70,7 @@ final class CommandList {
                     PluginCommand.class,
                     ClusterCommand.class,
                     NodeCommand.class,
+                    BackupCommand.class,
                     LoginCommand.class,
                     LogoutCommand.class,
                     WhoAmICommand.class,

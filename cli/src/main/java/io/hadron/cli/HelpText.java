@@ -25,7 +25,8 @@ final class HelpText {
         GROUPS.put("Consuming", List.of("group", "dlq", "explain", "pipeline"));
         GROUPS.put("Workers", List.of("worker", "connector", "job", "plugin"));
         GROUPS.put(
-                "Operations", List.of("cluster", "node", "tx", "doctor", "context", "completion"));
+                "Operations",
+                List.of("cluster", "node", "backup", "tx", "doctor", "context", "completion"));
         GROUPS.put("Access", List.of("login", "logout", "whoami", "token", "user", "certs"));
         GROUPS.put("Development", List.of("bench", "simulate", "harness", "test", "package"));
     }

@@ -1,0 +1,80 @@
+package io.hadron.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.Column;
+import io.hadron.cli.output.Table;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Session;
+import io.hadron.operations.Figures;
+import io.hadron.operations.Report;
+import io.hadron.operations.backup.inspect.Inspection;
+import io.hadron.operations.backup.inspect.PointChoice;
+import io.hadron.operations.backup.store.BackupStore;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hadron backup}. */
+@Command(
+        name = "backup",
+        description = "Back up a running cluster; list, verify and restore backups.",
+        subcommands = {BackupCommand.ListPoints.class, BackupCommand.Verify.class})
+public final class BackupCommand {
+    static final Table POINTS =
+            new Table(
+                    Column.text("POINT", "point"),
+                    Column.text("TIME", "time"),
+                    Column.flag("FULL", "full"),
+                    Column.bytes("SIZE", "bytes"),
+                    Column.number("STREAMS", "streams"));
+
+    private BackupCommand() {}
+
+    @Command(name = "list", description = "List the points, oldest first. Needs no cluster.")
+    static final class ListPoints extends CliCommand {
+        @Mixin private Destination destination = new Destination();
+
+        @Override
+        protected int run(Session session) {
+            try (BackupStore store = destination.open(session)) {
+                return session.print(Inspection.list(store, session::say), POINTS);
+            }
+        }
+    }
+
+    @Command(
+            name = "verify",
+            description =
+                    "Check every byte, and name each bad file and its points. Needs no cluster.")
+    static final class Verify extends CliCommand {
+        @Mixin private Destination destination = new Destination();
+
+        @Option(
+                names = "--at",
+                paramLabel = "TIME",
+                description =
+                        "Check only the newest point not after this time, and those that it rests on.")
+        private @Nullable String at;
+
+        @Override
+        protected int run(Session session) {
+            Instant time = PointChoice.time(session, at);
+            try (BackupStore store = destination.open(session)) {
+                Report<ObjectNode> report = Inspection.verify(store, time, session::say);
+                session.output().object(report.json(), Verify::text);
+                return session.finish(report);
+            }
+        }
+
+        private static String text(ObjectNode node) {
+            long points = node.path("points").asLong();
+            return "Checked "
+                    + Figures.count(points)
+                    + (points == 1 ? " point, " : " points, ")
+                    + Figures.size(node.path("bytes").asLong())
+                    + (node.path("ok").asBoolean() ? ": all files are intact.\n" : ".\n");
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.hadron.cli.backup;
+
+import io.hadron.cli.session.Session;
+import io.hadron.operations.backup.format.StoreCalls;
+import io.hadron.operations.backup.store.BackupStore;
+import io.hadron.operations.backup.store.BackupStores;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments that name the place of a backup. */
+final class Destination {
+    @Parameters(
+            index = "0",
+            paramLabel = "DEST",
+            description =
+                    "A directory, or s3://bucket/prefix with keys and region in the AWS_ variables.")
+    private String place = "";
+
+    @Option(
+            names = "--endpoint",
+            paramLabel = "URL",
+            description = "Address of an S3 service other than Amazon's.")
+    private @Nullable String endpoint;
+
+    BackupStore open(Session session) {
+        String expanded = place.startsWith("~/") ? session.env().path(place).toString() : place;
+        return StoreCalls.get(() ->
+                BackupStores.open(expanded, endpoint, session.env().variables(), session::say));
+    }
+}
