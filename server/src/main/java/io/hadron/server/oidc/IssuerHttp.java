@@ -1,6 +1,7 @@
 package io.hadron.server.oidc;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
+import io.hadron.proto.tls.Certificates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,8 +13,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.text.ParseException;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManagerFactory;
 
 /** One conversation with an issuer, bounded in size and time. Follows no redirect. Blocks. */
 final class IssuerHttp implements AutoCloseable {
@@ -51,18 +49,9 @@ final class IssuerHttp implements AutoCloseable {
 
     private static SSLContext trusting(String pem) throws NoKeysException {
         try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
             var text = new ByteArrayInputStream(withoutMark(pem).getBytes(StandardCharsets.UTF_8));
-            for (Certificate authority :
-                    CertificateFactory.getInstance("X.509").generateCertificates(text)) {
-                store.setCertificateEntry("authority-" + store.size(), authority);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return Certificates.trusting(
+                    CertificateFactory.getInstance("X.509").generateCertificates(text));
         } catch (GeneralSecurityException | IOException e) {
             throw new NoKeysException(
                     "spec.authorities holds no readable certificates", e.toString());

@@ -5,11 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Unusable;
+import io.hadron.proto.tls.Certificates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Locale;
 import java.util.Set;
@@ -17,9 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,19 +115,10 @@ final class Credentials {
 
     private static SSLSocketFactory trusting(String pem) {
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate each :
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
-                store.setCertificateEntry("ca" + store.size(), each);
-            }
-            TrustManagerFactory trust =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
+            var text = new ByteArrayInputStream(pem.getBytes(UTF_8));
+            return Certificates.trusting(
+                            CertificateFactory.getInstance("X.509").generateCertificates(text))
+                    .getSocketFactory();
         } catch (GeneralSecurityException | IOException e) {
             throw new Unusable(
                     "The secret ca cannot be read as certificates. Save only certificates in its file, as PEM.");
