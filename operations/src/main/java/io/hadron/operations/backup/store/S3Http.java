@@ -1,5 +1,8 @@
 package io.hadron.operations.backup.store;
 
+import io.hadron.operations.OperationFailure;
+import io.hadron.proto.tls.Certificates;
+import io.hadron.proto.tls.TlsFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -11,9 +14,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -93,16 +99,31 @@ final class S3Http implements AutoCloseable {
         }
     }
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client;
     private final S3Signer signer;
     private final S3Times times;
     private final Consumer<String> say;
 
-    S3Http(S3Signer signer, S3Times times, Consumer<String> say) {
-        this.signer = signer;
+    S3Http(Map<String, String> environment, S3Times times, Consumer<String> say) {
+        this.signer = S3Signer.of(environment);
+        this.client = client(environment.getOrDefault("AWS_CA_BUNDLE", "").strip());
         this.times = times;
         this.say = say;
+    }
+
+    private static HttpClient client(String bundle) {
+        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        try {
+            if (!bundle.isEmpty()) {
+                builder.sslContext(
+                        Certificates.trusting(
+                                TlsFiles.read(null, null, Path.of(bundle)).parse().authorities()));
+            }
+        } catch (IOException | GeneralSecurityException e) {
+            throw OperationFailure.usage(
+                    "AWS_CA_BUNDLE: " + e.getMessage(), "Name a PEM file with certificates.");
+        }
+        return builder.build();
     }
 
     Answer send(S3Request request) throws IOException {

@@ -28,7 +28,7 @@ final class S3Store implements BackupStore {
 
     S3Store(S3Place place, Map<String, String> environment, S3Times times, Consumer<String> say) {
         this.place = place;
-        this.http = new S3Http(S3Signer.of(environment), times, say);
+        this.http = new S3Http(environment, times, say);
         this.times = times;
         this.temporary =
                 Path.of(
