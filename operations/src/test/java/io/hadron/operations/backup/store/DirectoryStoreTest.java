@@ -1,0 +1,64 @@
+package io.hadron.operations.backup.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryStoreTest extends StoreContract {
+    @TempDir Path folder;
+
+    @Override
+    BackupStore open() {
+        return new DirectoryStore(folder.resolve("backups"));
+    }
+
+    @Test
+    void aNewDirectoryIsPrivateAndKeepsNoLeftovers() throws IOException {
+        store.put("chain/a", new byte[1]);
+        Files.createFile(folder.resolve("backups/" + DirectoryUpload.PREFIX + "killed"));
+        store.lock();
+        store.delete("chain/a");
+
+        assertThat(folder.resolve("backups").toFile().list()).containsExactly(StoreNames.LOCK);
+        assertThat(
+                        PosixFilePermissions.toString(
+                                Files.getPosixFilePermissions(folder.resolve("backups"))))
+                .isEqualTo("rwx------");
+    }
+
+    @Test
+    void aWriterStopsWhenItsDirectoryIsGone() throws IOException {
+        store.lock();
+        Files.move(folder.resolve("backups"), folder.resolve("away"));
+
+        assertThatThrownBy(() -> store.create("a")).hasMessageContaining("removed or unmounted");
+    }
+
+    @Test
+    void aFileIsNoDirectory() throws IOException {
+        Files.createFile(folder.resolve("backups"));
+
+        assertThatThrownBy(store::list).hasMessageEndingWith("backups is not a directory");
+        assertThatThrownBy(store::lock).hasMessageEndingWith("backups is not a directory");
+    }
+
+    @Test
+    void aMistypedUrlDoesNotBecomeADirectory() {
+        for (String destination :
+                List.of("s3:/bucket", "S3://bucket", "s3:bucket", "gs://bucket", "")) {
+            assertThatThrownBy(() -> BackupStores.open(destination, null, Map.of(), _ -> {}))
+                    .hasMessageContaining("is not a place for backups");
+        }
+        assertThatThrownBy(() ->
+                        BackupStores.open("bucket/a", "http://127.0.0.1:1", Map.of(), _ -> {}))
+                .hasMessageContaining("--endpoint is for S3");
+    }
+}
