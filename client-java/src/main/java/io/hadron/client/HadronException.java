@@ -72,6 +72,7 @@ public abstract sealed class HadronException extends RuntimeException {
                     INVALID_TIMESTAMP,
                     INVALID_ID,
                     KEY_REQUIRED,
+                    READ_ONLY_MIRROR,
                     ID_TOO_OLD,
                     UNSUPPORTED_CODEC,
                     DECOMPRESSION_LIMIT,
@@ -91,6 +92,9 @@ public abstract sealed class HadronException extends RuntimeException {
                     DUPLICATE_ID,
                     ID_IN_TRANSACTION,
                     INSTANCE_STATE,
+                    IMPORT_REFUSED,
+                    COPY_DIVERGED,
+                    COPY_STALE,
                     STALE_PRODUCER ->
                     new Conflict(fault, cause);
             case OFFSET_OUT_OF_RANGE -> new OutOfRange(fault, cause);

@@ -298,6 +298,26 @@ public enum ErrorCode {
             Kind.FINAL,
             "The stream is compacted, and a record has no key.",
             "Give every record a key."),
+    READ_ONLY_MIRROR(
+            320,
+            Kind.FINAL,
+            "The stream or group is a mirror, and only follows its source.",
+            "Use the source, or promote the mirror with: hadron link promote"),
+    IMPORT_REFUSED(
+            321,
+            Kind.FINAL,
+            "The stream takes no copied batches: it is no mirror, its copy has stopped, or a link fills it.",
+            "Look at the stream with: hadron describe"),
+    COPY_DIVERGED(
+            322,
+            Kind.FINAL,
+            "The log of the source is shorter than its copy, or has other content.",
+            "Promote the mirror to keep its records, or replace it to copy the source anew."),
+    COPY_STALE(
+            323,
+            Kind.FINAL,
+            "The source has removed tombstones that its copy has not read.",
+            "Replace the mirror to copy the source anew."),
 
     // 400-499: consumer groups
     STALE_DELIVERY(

@@ -34,6 +34,12 @@ public final class ControlBatch {
     /** The type of the first offset for Kafka's consumers. Its value is the offset as an int64. */
     public static final short KAFKA_START = 106;
 
+    /** The type of a source's term start in a copy; see {@link Landmark}. */
+    public static final short COPIED_START = 107;
+
+    /** The type of the first of the offsets that a source had deleted before they were copied. */
+    public static final short LOST = 108;
+
     private static final short VERSION = 0;
     private static final int KEY_BYTES = 4;
 

@@ -48,7 +48,7 @@ public final class KafkaErrors {
             case STALE_PRODUCER -> Errors.INVALID_PRODUCER_EPOCH;
             case OFFSET_OUT_OF_RANGE -> Errors.OFFSET_OUT_OF_RANGE;
             case UNKNOWN_STREAM, UNKNOWN_NAMESPACE -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
-            case INVALID_NAME -> Errors.INVALID_TOPIC_EXCEPTION;
+            case INVALID_NAME, READ_ONLY_MIRROR -> Errors.INVALID_TOPIC_EXCEPTION;
             case INVALID_REQUEST -> Errors.INVALID_REQUEST;
             case IN_USE, LIMIT_EXCEEDED, DATA_LOSS_NOT_ALLOWED -> Errors.POLICY_VIOLATION;
             case NOT_AVAILABLE_YET -> Errors.UNSUPPORTED_VERSION;
