@@ -34,6 +34,7 @@
     <module>integrations/worker</module>
     <module>gateways/http</module>
     <module>gateways/kafka</module>
+    <module>gateways/links</module>
     <module>cli</module>
     <module>tests/fixtures</module>
     <module>tests/plugin-fixtures</module>
@@ -207,6 +208,11 @@
       <dependency>
         <groupId>io.hadron</groupId>
         <artifactId>hadron-kafka-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hadron</groupId>
+        <artifactId>hadron-links</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

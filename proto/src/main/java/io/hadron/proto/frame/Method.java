@@ -162,7 +162,14 @@ public enum Method {
     /** Deletes one of Kafka's groups. */
     KAFKA_GROUP_DELETE(93),
     /** Between nodes: asks a coordinator of Kafka's groups, or a leader for lags. */
-    KAFKA_GROUP_NODE(94);
+    KAFKA_GROUP_NODE(94),
+
+    /** LinkStatusRequest, LinkStatusResponse. */
+    LINK_STATUS(130),
+    /** LinkSourceRequest, LinkSourceResponse. */
+    LINK_SOURCE(131),
+    /** LinkNodeRequest, LinkStatusResponse. Nodes ask the leaders of mirrors. */
+    LINK_NODE(132);
 
     private static final Method[] BY_NUMBER;
 

@@ -93,6 +93,7 @@ public final class Api {
                         AdminOperations.TABLE,
                         AccessOperations.TABLE,
                         KafkaGroupOperations.TABLE,
+                        LinkStatusOperations.TABLE,
                         SecureOperations.TABLE)
                 .flatMap(Table::rows)
                 .toList();
@@ -105,6 +106,10 @@ public final class Api {
 
     public KafkaGroupHost kafkaGroups() {
         return handlers.kafkaGroups;
+    }
+
+    public LinkAccess links() {
+        return handlers.links;
     }
 
     public SystemStreamUse systemStreams() {

@@ -43,6 +43,7 @@ final class Handlers {
     final ChangeAnswers changes;
     final GroupAnswers groups;
     final KafkaGroupHost kafkaGroups;
+    final LinkAccess links;
     final ProducerIds producerIds;
     final AuthParts auth;
     final AccessChanges accessChanges;
@@ -87,6 +88,7 @@ final class Handlers {
         this.watches = new MetadataWatches(cluster, virtualThreads);
         this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions, node.cluster());
         this.kafkaGroups = new KafkaGroupHost(node, lookup, fresh);
+        this.links = new LinkAccess(node, lookup, fresh);
         this.schema =
                 new SchemaAnswers(
                         metadata,

@@ -13,6 +13,8 @@ import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.KafkaNodeRequest;
 import io.hadron.proto.wire.KafkaNodeResponse;
+import io.hadron.proto.wire.LinkNodeRequest;
+import io.hadron.proto.wire.LinkStatusResponse;
 import io.hadron.proto.wire.NodeSecurity;
 import io.hadron.server.config.HostPort;
 import java.io.IOException;
@@ -94,6 +96,15 @@ public interface ClusterSight {
      */
     default KafkaNodeResponse kafkaGroups(NodeInfo node, KafkaNodeRequest request)
             throws IOException {
+        throw new IOException("node " + node.id() + " is out of reach");
+    }
+
+    /**
+     * Asks another node about the mirrors that it leads. Blocks.
+     *
+     * @throws IOException if the node does not answer
+     */
+    default LinkStatusResponse mirrors(NodeInfo node, LinkNodeRequest request) throws IOException {
         throw new IOException("node " + node.id() + " is out of reach");
     }
 

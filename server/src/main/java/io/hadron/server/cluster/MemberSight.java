@@ -20,6 +20,8 @@ import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.KafkaNodeRequest;
 import io.hadron.proto.wire.KafkaNodeResponse;
+import io.hadron.proto.wire.LinkNodeRequest;
+import io.hadron.proto.wire.LinkStatusResponse;
 import io.hadron.proto.wire.NodeSecurity;
 import io.hadron.proto.wire.SecurityRequest;
 import io.hadron.server.config.HostPort;
@@ -167,6 +169,11 @@ final class MemberSight implements ClusterSight {
     public KafkaNodeResponse kafkaGroups(NodeInfo node, KafkaNodeRequest request)
             throws IOException {
         return ask(node, Method.KAFKA_GROUP_NODE, request, KafkaNodeResponse.parser());
+    }
+
+    @Override
+    public LinkStatusResponse mirrors(NodeInfo node, LinkNodeRequest request) throws IOException {
+        return ask(node, Method.LINK_NODE, request, LinkStatusResponse.parser());
     }
 
     @Override

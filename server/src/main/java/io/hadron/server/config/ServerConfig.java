@@ -14,6 +14,7 @@ public record ServerConfig(
                 AdminConfig admin,
         @Section("The port for Kafka's clients. It shares listen.tls and the limits.")
                 KafkaConfig kafka,
+        @Section("Links to other clusters.") LinksConfig links,
         @Section("The network between the nodes.") PeerConfig peer,
         @Section("The pace at which replicas that are behind catch up.")
                 ReplicationConfig replication,

@@ -15,6 +15,8 @@ import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.HostPort;
 import io.hadron.server.config.ServerConfig;
+import io.hadron.server.link.LinkHost;
+import io.hadron.server.link.LinkService;
 import io.hadron.server.metrics.AccessGauges;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.network.NetworkContext;
@@ -116,6 +118,8 @@ public final class HadronNode implements AutoCloseable {
         var writers = parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));
         InnerPorts brokers = innerPorts(identity.self(), groups);
         groups.member().onCall(new MemberRequests(api, brokers.bound()));
+        LinkService.startOn(new LinkHost(config, api, watch, storage.buffers(), metrics))
+                .ifPresent(parts::add);
         serve(gate);
         startHousekeeping(storage);
         sampleGroups(identity, peers, api);

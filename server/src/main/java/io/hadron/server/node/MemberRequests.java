@@ -15,6 +15,7 @@ import io.hadron.server.api.Api;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Input;
 import io.hadron.server.api.KafkaGroupOperations;
+import io.hadron.server.api.LinkStatusOperations;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.SecureOperations;
 import io.hadron.server.cluster.ClusterSight;
@@ -29,6 +30,7 @@ record MemberRequests(Api api, HostPort bound) implements NodeCalls.Receiver {
             List.of(
                     AdminOperations.BACKLOG,
                     KafkaGroupOperations.KAFKA_GROUP_NODE,
+                    LinkStatusOperations.LINK_NODE,
                     AccessOperations.ACCESS_SYNC,
                     SecureOperations.SECURITY_NODE);
 

@@ -55,6 +55,10 @@ public final class AdminCalls implements Admin {
         this.cluster = new ClusterCalls(lane);
     }
 
+    public LinkCalls links() {
+        return new LinkCalls(calls);
+    }
+
     /** Returns the calls with another request timeout, on the same connections. */
     public Admin within(Duration timeout) {
         return new AdminCalls(lane.withRequestTimeout(timeout));

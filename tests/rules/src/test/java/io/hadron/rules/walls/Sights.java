@@ -25,6 +25,15 @@ final class Sights {
                                             "control", "core", "ddl", "launch", "proto", "raft",
                                             "storage")),
                             Map.entry("kafka", List.of("control", "core", "proto", "server")),
+                            Map.entry(
+                                    "links",
+                                    List.of(
+                                            "client",
+                                            "control",
+                                            "core",
+                                            "operations",
+                                            "proto",
+                                            "server")),
                             Map.entry("client", List.of("proto")),
                             Map.entry(
                                     "testkit",

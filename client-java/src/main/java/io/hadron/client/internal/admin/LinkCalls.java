@@ -1,0 +1,94 @@
+package io.hadron.client.internal.admin;
+
+import io.hadron.client.admin.Admin;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.LinkProbe;
+import io.hadron.proto.wire.LinkSourceRequest;
+import io.hadron.proto.wire.LinkSourceResponse;
+import io.hadron.proto.wire.LinkStatusRequest;
+import io.hadron.proto.wire.LinkStatusResponse;
+import io.hadron.proto.wire.MirrorStatus;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Asks a cluster about its mirrors and their sources. All calls block, and may be repeated. */
+public final class LinkCalls {
+    /** The effort of a status. */
+    public enum Probe {
+        LAST_SEEN,
+        /** The source's ends are read during the call. */
+        SOURCE_NOW,
+        /** Then the progress of following groups is copied too. */
+        SOURCE_AND_PROGRESS
+    }
+
+    private final BlockingCalls calls;
+
+    LinkCalls(BlockingCalls calls) {
+        this.calls = calls;
+    }
+
+    public static LinkCalls of(Admin admin) {
+        return ((AdminCalls) admin).links();
+    }
+
+    /**
+     * Returns a row for each partition, also for those without a leader.
+     *
+     * @param link empty = all links
+     * @param streams empty = all mirrors
+     */
+    public List<MirrorRow> status(String link, List<String> streams, Probe probe) {
+        LinkStatusRequest.Builder request =
+                LinkStatusRequest.newBuilder()
+                        .setLink(link)
+                        .setProbe(LinkProbe.valueOf(probe.name()));
+        streams.forEach(name -> request.addStreams(StreamName.parse(name).toString()));
+        return calls
+                .call(Method.LINK_STATUS, request.build(), LinkStatusResponse.parser())
+                .getPartitionsList()
+                .stream()
+                .map(LinkCalls::row)
+                .toList();
+    }
+
+    /** Returns the source's streams and groups, as far as the link's token sees them. */
+    public List<ObjectInfo> source(String link) {
+        return ask(link, List.of()).getObjectsList().stream().map(FromWire::object).toList();
+    }
+
+    /** Returns the present ends of streams of the source, by partition. */
+    public Map<String, List<Long>> sourceEnds(String link, List<String> streams) {
+        Map<String, List<Long>> ends = new LinkedHashMap<>();
+        if (!streams.isEmpty()) {
+            ask(link, streams)
+                    .getEndsList()
+                    .forEach(of -> ends.put(of.getStream(), of.getEndsList()));
+        }
+        return ends;
+    }
+
+    private LinkSourceResponse ask(String link, List<String> endsOf) {
+        return calls.call(
+                Method.LINK_SOURCE,
+                LinkSourceRequest.newBuilder().setLink(link).addAllEndsOf(endsOf).build(),
+                LinkSourceResponse.parser());
+    }
+
+    private static MirrorRow row(MirrorStatus row) {
+        return new MirrorRow(
+                row.getStream(),
+                row.getPartition(),
+                row.getLink(),
+                row.getSource(),
+                row.getState(),
+                row.hasEnd() ? row.getEnd() : -1,
+                row.hasSourceEnd() ? row.getSourceEnd() : -1,
+                row.getLagMs(),
+                row.getLostOffsets(),
+                row.getProblem());
+    }
+}

@@ -1,0 +1,47 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.hadron</groupId>
+    <artifactId>hadron</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>hadron-links</artifactId>
+  <name>Hadron links</name>
+  <description>The copier that fills the mirrors of a node</description>
+
+  <properties>
+    <errorprone.module>-Xep:FutureReturnValueIgnored:OFF</errorprone.module>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-proto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-client-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
