@@ -1,0 +1,224 @@
+package io.hadron.core.mirror;
+
+import io.hadron.core.machine.Invariant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides the copy of one partition, for one term of its leader. Every attempt passes all phases,
+ * so each new connection checks the pin and proves continuity. Any failure ends the attempt.
+ *
+ * <pre>
+ * WAITING --Admitted--> LOCATING --Stored--> OPENING --Opened--> READING
+ * </pre>
+ *
+ * <p>Times are milliseconds on a clock that never jumps.
+ */
+public final class CopyMachine {
+    /** A source pushes once a second, also without records. */
+    private static final long CURRENT_MS = 2_500;
+
+    private static final long SILENCE_MS = 10_000;
+    private static final long FIRST_PAUSE_MS = 50;
+    private static final long LONGEST_PAUSE_MS = 5_000;
+
+    private enum Phase {
+        WAITING,
+        LOCATING,
+        OPENING,
+        READING,
+        STOPPED
+    }
+
+    private final LagClock lag;
+    private Phase phase = Phase.WAITING;
+    private CopyState state = CopyState.UNREACHABLE;
+    private String problem = "the source has not answered yet";
+
+    /** Stays over attempts, until the mirror takes a batch or lacks none. */
+    private String mirrorProblem = "";
+
+    private long attempt;
+    private long end = -1;
+    private long next;
+    private long lostOffsets;
+    private long sourceEnd = -1;
+    private long heardMs;
+    private long pauseMs;
+    private long notBeforeMs = Long.MIN_VALUE;
+    private long unprovenAt = -1;
+
+    /**
+     * @param heldAtMs when the mirror last held all that the source had, as the metadata say
+     */
+    public CopyMachine(long heldAtMs) {
+        this.lag = new LagClock(heldAtMs);
+    }
+
+    public List<CopyEffect> step(CopyInput input, long nowMs) {
+        if (phase == Phase.STOPPED
+                || (input instanceof CopyInput.OfAttempt of && !isRunning(of.attempt()))) {
+            return List.of();
+        }
+        return switch (input) {
+            case CopyInput.Admitted _ -> begin(nowMs);
+            case CopyInput.Barred(CopyState why, String text) -> barred(why, text);
+            case CopyInput.Stored stored -> stored(stored);
+            case CopyInput.Opened opened -> opened(opened.unproven());
+            case CopyInput.Pushed pushed -> pushed(pushed, nowMs);
+            case CopyInput.SourceFailed(long _, CopyState why, String text) ->
+                    sourceFailed(why, text, nowMs);
+            case CopyInput.MirrorFailed failed -> {
+                mirrorProblem = failed.problem();
+                yield pause(nowMs);
+            }
+        };
+    }
+
+    private List<CopyEffect> begin(long nowMs) {
+        if (!isDue(nowMs)) {
+            return List.of();
+        }
+        phase = Phase.LOCATING;
+        return List.of(new CopyEffect.Locate(++attempt));
+    }
+
+    private List<CopyEffect> barred(CopyState why, String text) {
+        if (why.isStop()) {
+            return stop(why, text);
+        }
+        if (phase == Phase.WAITING) {
+            show(why, text);
+        }
+        return List.of();
+    }
+
+    private List<CopyEffect> stored(CopyInput.Stored stored) {
+        boolean located = phase == Phase.LOCATING;
+        if (!located && stored.end() <= end) {
+            return List.of();
+        }
+        List<CopyEffect> effects = new ArrayList<>();
+        if (end >= 0 && stored.lostOffsets() > lostOffsets) {
+            effects.add(new CopyEffect.Lost(stored.lostOffsets() - lostOffsets));
+        }
+        end = stored.end();
+        lostOffsets = stored.lostOffsets();
+        lag.reached(end);
+        if (located) {
+            phase = Phase.OPENING;
+            next = end;
+            effects.add(new CopyEffect.Read(attempt));
+        } else {
+            worked();
+        }
+        return effects;
+    }
+
+    private List<CopyEffect> opened(String unproven) {
+        Invariant.check(phase == Phase.OPENING, "an attempt opens one channel");
+        phase = Phase.READING;
+        if (unproven.isEmpty() || unprovenAt == end) {
+            return List.of();
+        }
+        unprovenAt = end;
+        return List.of(new CopyEffect.Unproven(unproven));
+    }
+
+    private List<CopyEffect> pushed(CopyInput.Pushed push, long nowMs) {
+        if (phase != Phase.READING || push.offset() != next) {
+            return sourceFailed(
+                    CopyState.UNREACHABLE,
+                    "the source has sent offset " + push.offset() + " out of turn",
+                    nowMs);
+        }
+        show(CopyState.COPYING, "");
+        next = push.next();
+        sourceEnd = push.sourceEnd();
+        heardMs = nowMs;
+        lag.seen(sourceEnd, nowMs);
+        lag.reached(end);
+        if (end >= sourceEnd) {
+            worked();
+        }
+        return next > push.offset() ? List.of(new CopyEffect.Import(attempt)) : List.of();
+    }
+
+    private List<CopyEffect> sourceFailed(CopyState why, String text, long nowMs) {
+        if (why.isStop()) {
+            return stop(why, text);
+        }
+        show(why, text);
+        return pause(nowMs);
+    }
+
+    private List<CopyEffect> pause(long nowMs) {
+        phase = Phase.WAITING;
+        notBeforeMs = nowMs + pauseMs;
+        pauseMs = Math.clamp(2 * pauseMs, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
+        return List.of(new CopyEffect.Close());
+    }
+
+    private List<CopyEffect> stop(CopyState why, String text) {
+        phase = Phase.STOPPED;
+        mirrorProblem = "";
+        show(why, text);
+        return List.of(new CopyEffect.Close(), new CopyEffect.Stop(why, text));
+    }
+
+    private void worked() {
+        pauseMs = 0;
+        mirrorProblem = "";
+    }
+
+    private void show(CopyState now, String text) {
+        state = now;
+        problem = text;
+    }
+
+    /** Returns true if only a verdict is missing for the next attempt. */
+    public boolean isDue(long nowMs) {
+        return phase == Phase.WAITING && nowMs >= notBeforeMs;
+    }
+
+    public boolean isRunning(long which) {
+        return which == attempt && phase != Phase.WAITING && phase != Phase.STOPPED;
+    }
+
+    /** Returns true while a channel is open whose source has accepted the proof. */
+    public boolean isReading() {
+        return phase == Phase.READING;
+    }
+
+    public long attempt() {
+        return attempt;
+    }
+
+    public long heldAtMs() {
+        return lag.heldAtMs();
+    }
+
+    public CopyStatus status(long nowMs) {
+        long lagMs = Math.max(0, nowMs - lag.heldAtMs());
+        if (state != CopyState.COPYING) {
+            return new CopyStatus(
+                    state,
+                    end,
+                    -1,
+                    lagMs,
+                    lostOffsets,
+                    mirrorProblem.isEmpty() ? problem : problem + "; " + mirrorProblem);
+        }
+        long silentMs = nowMs - heardMs;
+        if (silentMs > SILENCE_MS) {
+            String text =
+                    mirrorProblem.isEmpty()
+                            ? "the source has sent nothing for " + silentMs / 1000 + " s"
+                            : mirrorProblem;
+            return new CopyStatus(CopyState.UNREACHABLE, end, -1, lagMs, lostOffsets, text);
+        }
+        boolean current = end >= sourceEnd && silentMs <= CURRENT_MS;
+        return new CopyStatus(
+                state, end, sourceEnd, current ? 0 : lagMs, lostOffsets, mirrorProblem);
+    }
+}

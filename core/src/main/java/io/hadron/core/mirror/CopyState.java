@@ -1,0 +1,22 @@
+package io.hadron.core.mirror;
+
+import java.util.Locale;
+
+/** The state of one partition of a mirror. The words are stable. */
+public enum CopyState {
+    COPYING,
+    UNREACHABLE,
+    REFUSED,
+    SOURCE_GONE,
+    DIVERGED,
+    STALE;
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Only an operator ends such a state. */
+    public boolean isStop() {
+        return this == SOURCE_GONE || this == DIVERGED || this == STALE;
+    }
+}
