@@ -100,6 +100,11 @@ public final class Cut {
         return Objects.requireNonNull(ends.get(group));
     }
 
+    /** Returns a flaw that the answers so far show, or null. The driver may give up at once. */
+    public @Nullable Flaw flaw() {
+        return flaw;
+    }
+
     /** Returns null if the cut is consistent. */
     public @Nullable Flaw check(Survey after) {
         Invariant.check(step == Step.CHECK, "the cut is not complete");

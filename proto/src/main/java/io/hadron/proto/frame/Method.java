@@ -164,6 +164,15 @@ public enum Method {
     /** Between nodes: asks a coordinator of Kafka's groups, or a leader for lags. */
     KAFKA_GROUP_NODE(94),
 
+    /** SurveyRequest, SurveyResponse. */
+    BACKUP_SURVEY(120),
+    /** HoldRequest, HoldResponse. Must not be repeated with the same holder. */
+    BACKUP_HOLD(121),
+    /** HoldRequest, HoldResponse. Fails if the hold has expired. */
+    BACKUP_RELEASE(122),
+    /** EndsRequest, EndsResponse. */
+    BACKUP_ENDS(123),
+
     /** LinkStatusRequest, LinkStatusResponse. */
     LINK_STATUS(130),
     /** LinkSourceRequest, LinkSourceResponse. */

@@ -92,6 +92,7 @@ public final class Api {
                         DataOperations.TABLE,
                         AdminOperations.TABLE,
                         AccessOperations.TABLE,
+                        BackupOperations.TABLE,
                         KafkaGroupOperations.TABLE,
                         LinkStatusOperations.TABLE,
                         SecureOperations.TABLE)

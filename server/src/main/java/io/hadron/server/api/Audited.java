@@ -22,6 +22,8 @@ enum Audited {
             case "ALLOCATE_PRODUCER", "PRODUCE", "SETTLE", "STAGE_REPORT" -> NOT;
             case "TX_PREPARE", "TX_OPEN", "TX_LEASE", "TX", "TX_STATUS" -> NOT;
             case "TOPIC_PUBLISH", "TOPIC_ASK", "TOPIC_REPLY" -> NOT;
+            // The hold records the backup.
+            case "BACKUP_SURVEY", "BACKUP_RELEASE", "BACKUP_ENDS" -> NOT;
             // Questions.
             case "METADATA", "WATCH_METADATA", "OFFSET", "PLAN", "LINT", "GET", "DESCRIBE" -> NOT;
             case "BACKLOG", "GROUP_LIST", "GROUP_DESCRIBE", "GROUP_DELAYED", "EXPLAIN" -> NOT;

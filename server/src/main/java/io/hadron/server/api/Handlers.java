@@ -34,6 +34,7 @@ final class Handlers {
 
     final TransactionRequests transact;
     final TransactionAnswers transactions;
+    final BackupAnswers backups;
     final ConsumeRequests consume;
     final PipelineRequests pipelines;
     final TopicRequests topics;
@@ -85,6 +86,7 @@ final class Handlers {
         this.pipelines = new PipelineRequests(lookup, fresh, checks);
         this.topics = new TopicRequests(node.topics(), checks, metadata);
         this.cluster = new ClusterAnswers(metadata, fresh, config.limits().recordBytes());
+        this.backups = new BackupAnswers(lookup, fresh, cluster);
         this.watches = new MetadataWatches(cluster, virtualThreads);
         this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions, node.cluster());
         this.kafkaGroups = new KafkaGroupHost(node, lookup, fresh);

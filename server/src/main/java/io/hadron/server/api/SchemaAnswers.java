@@ -221,7 +221,10 @@ final class SchemaAnswers {
     }
 
     GetResponse get(GetRequest request, Guard guard) {
-        MetadataView view = metadata.get();
+        return get(metadata.get(), request, guard);
+    }
+
+    static GetResponse get(MetadataView view, GetRequest request, Guard guard) {
         GetResponse.Builder response = GetResponse.newBuilder();
         List<SchemaObject> all = new ArrayList<>(view.namespaces());
         view.streams().stream()

@@ -16,6 +16,7 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.access.Target;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
@@ -105,16 +106,20 @@ record TransactionAnswers(PartitionLookup lookup, SystemStreamUse system) {
     private static <T> T ask(
             TransactionController controller, BiConsumer<TransactionDesk, Reply<T>> question)
             throws RequestFailure, InterruptedException {
-        return ShardCalls.await(
-                ShardCalls.<T>ask(
-                        controller.partition().shard(),
-                        reply -> {
-                            TransactionDesk desk = controller.desk();
-                            if (desk == null) {
-                                reply.fail(controller.partition().notServing());
-                            } else {
-                                question.accept(desk, reply);
-                            }
-                        }));
+        return ShardCalls.await(begin(controller, question));
+    }
+
+    static <T> CompletableFuture<T> begin(
+            TransactionController controller, BiConsumer<TransactionDesk, Reply<T>> question) {
+        return ShardCalls.ask(
+                controller.partition().shard(),
+                reply -> {
+                    TransactionDesk desk = controller.desk();
+                    if (desk == null) {
+                        reply.fail(controller.partition().notServing());
+                    } else {
+                        question.accept(desk, reply);
+                    }
+                });
     }
 }

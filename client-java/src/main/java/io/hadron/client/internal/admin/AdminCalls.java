@@ -64,6 +64,10 @@ public final class AdminCalls implements Admin {
         return new AdminCalls(lane.withRequestTimeout(timeout));
     }
 
+    BackupCalls backups() {
+        return new BackupCalls(calls);
+    }
+
     @Override
     public ChangeResult plan(ChangeSet changes) {
         return schema.change(Method.PLAN, changes);

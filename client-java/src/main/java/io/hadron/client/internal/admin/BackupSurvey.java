@@ -1,0 +1,67 @@
+package io.hadron.client.internal.admin;
+
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.proto.wire.PartitionInfo;
+import io.hadron.proto.wire.StreamInfo;
+import io.hadron.proto.wire.SurveyResponse;
+import io.hadron.proto.wire.SurveyedTerm;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The current metadata of a cluster, as far as a backup depends on them.
+ *
+ * @param leaders the leader of each control group
+ * @param controllers the control groups of the transaction controllers
+ */
+public record BackupSurvey(
+        String cluster,
+        long schemaVersion,
+        List<ChosenStream> streams,
+        Map<Long, Leader> leaders,
+        List<Long> controllers,
+        List<ObjectInfo> documents) {
+    /**
+     * A stream to save.
+     *
+     * @param groups the control group of each partition
+     */
+    public record ChosenStream(String name, long id, int maxRecordBytes, List<Long> groups) {}
+
+    public record Leader(String node, long term) {}
+
+    static BackupSurvey of(SurveyResponse response, List<ObjectInfo> documents) {
+        Map<Long, Leader> leaders = new HashMap<>();
+        List<Long> controllers = new ArrayList<>();
+        for (SurveyedTerm term : response.getTermsList()) {
+            leaders.put(term.getGroup(), new Leader(term.getLeader(), term.getTerm()));
+            if (term.getDecidesCommits()) {
+                controllers.add(term.getGroup());
+            }
+        }
+        List<ChosenStream> streams =
+                response.getMetadata().getStreamsList().stream().map(BackupSurvey::stream).toList();
+        return new BackupSurvey(
+                response.getClusterId(),
+                response.getSchemaVersion(),
+                streams,
+                leaders,
+                controllers,
+                documents);
+    }
+
+    private static ChosenStream stream(StreamInfo info) {
+        return new ChosenStream(
+                info.getNamespace() + "/" + info.getName(),
+                info.getId(),
+                info.getMaxRecordBytes(),
+                info.getPartitionsList().stream().map(PartitionInfo::getGroup).toList());
+    }
+
+    public Leader leader(long group) {
+        return Objects.requireNonNull(leaders.get(group));
+    }
+}

@@ -1,0 +1,204 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.PartitionEnds;
+import io.hadron.control.stream.StreamController;
+import io.hadron.control.transaction.CommitGate;
+import io.hadron.core.backup.PartitionEnd;
+import io.hadron.core.backup.Survey;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.TransactionStream;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.Owned;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.EndOfPartition;
+import io.hadron.proto.wire.EndsRequest;
+import io.hadron.proto.wire.EndsResponse;
+import io.hadron.proto.wire.GetRequest;
+import io.hadron.proto.wire.GetResponse;
+import io.hadron.proto.wire.HoldRequest;
+import io.hadron.proto.wire.HoldResponse;
+import io.hadron.proto.wire.MetadataRequest;
+import io.hadron.proto.wire.ObjectInfo;
+import io.hadron.proto.wire.SurveyRequest;
+import io.hadron.proto.wire.SurveyResponse;
+import io.hadron.proto.wire.SurveyedTerm;
+import io.hadron.server.api.access.Guard;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** Answers the requests for the cut of a backup. They block, so they run on virtual threads. */
+record BackupAnswers(PartitionLookup lookup, FreshMetadata fresh, ClusterAnswers cluster) {
+    private static final int PAGE_BYTES = 2 << 20;
+    private static final int MOST_GROUPS = 10_000;
+    private static final GetRequest ALL_DOCUMENTS =
+            GetRequest.newBuilder()
+                    .setKind(
+                            Kind.availableKinds().stream()
+                                    .map(Kind::text)
+                                    .collect(Collectors.joining(",")))
+                    .build();
+
+    SurveyResponse survey(SurveyRequest request, Guard guard)
+            throws RequestFailure, InterruptedException {
+        MetadataView view = fresh.fresh();
+        requireLevel(view);
+        List<SchemaObject.StreamInfo> streams = chosen(view, request.getStreamsList());
+        MetadataRequest.Builder named = MetadataRequest.newBuilder();
+        streams.forEach(stream -> named.addStreams(stream.name().toString()));
+        SurveyResponse.Builder response =
+                SurveyResponse.newBuilder()
+                        .setClusterId(String.valueOf(view.clusterId()))
+                        .setSchemaVersion(view.schemaVersion())
+                        .setMetadata(cluster.metadata(view, named.build(), _ -> false));
+        for (ControlGroup group :
+                Survey.groups(view, streams.stream().map(SchemaObject::id).toList())) {
+            response.addTerms(term(view, group));
+        }
+        if (request.getDocuments()) {
+            addPage(
+                    SchemaAnswers.get(view, ALL_DOCUMENTS, guard),
+                    request.getFirstDocument(),
+                    response);
+        }
+        return response.build();
+    }
+
+    /** The reports of workers describe running processes, so no backup has them. */
+    private static List<SchemaObject.StreamInfo> chosen(MetadataView view, List<String> names)
+            throws RequestFailure {
+        Set<String> unknown = new TreeSet<>(names);
+        List<SchemaObject.StreamInfo> streams = new ArrayList<>();
+        for (SchemaObject.StreamInfo stream : view.streams()) {
+            QualifiedName name = stream.name();
+            if (!name.namespace().equals(NamespaceName.SYSTEM)
+                    && !name.name().value().equals(Owned.REPORTS)
+                    && (names.isEmpty() || unknown.remove(name.toString()))) {
+                streams.add(stream);
+            }
+        }
+        if (!unknown.isEmpty()) {
+            throw new RequestFailure(
+                    ErrorCode.UNKNOWN_STREAM,
+                    "there is no stream "
+                            + Names.quoted(unknown.iterator().next())
+                            + " to back up");
+        }
+        return streams;
+    }
+
+    private static SurveyedTerm term(MetadataView view, ControlGroup group) throws RequestFailure {
+        QualifiedName stream = Objects.requireNonNull(view.stream(group.stream())).name();
+        var leader = view.node(group.leader());
+        if (!group.isEstablished() || leader == null || !leader.isUp()) {
+            throw new RequestFailure(
+                    ErrorCode.UNAVAILABLE, stream + "/" + group.partition() + " has no leader now");
+        }
+        return SurveyedTerm.newBuilder()
+                .setGroup(group.id().value())
+                .setTerm(group.term())
+                .setLeader(group.leader().toString())
+                .setDecidesCommits(stream.equals(TransactionStream.NAME))
+                .build();
+    }
+
+    private static void addPage(GetResponse all, int first, SurveyResponse.Builder response) {
+        // Built-in roles have no id.
+        Iterator<ObjectInfo> documents =
+                all.getObjectsList().stream()
+                        .filter(object -> object.getId() != 0)
+                        .skip(Integer.toUnsignedLong(first))
+                        .iterator();
+        for (int bytes = 0; bytes < PAGE_BYTES && documents.hasNext(); ) {
+            ObjectInfo document = documents.next();
+            bytes += document.getSerializedSize();
+            response.addDocuments(document);
+        }
+        response.setMoreDocuments(documents.hasNext());
+    }
+
+    HoldResponse hold(HoldRequest request) throws RequestFailure, InterruptedException {
+        return atGates(request, (gate, reply) -> gate.hold(request.getHolder(), reply));
+    }
+
+    HoldResponse release(HoldRequest request) throws RequestFailure, InterruptedException {
+        return atGates(request, (gate, reply) -> gate.release(request.getHolder(), reply));
+    }
+
+    private HoldResponse atGates(HoldRequest request, BiConsumer<CommitGate, Reply<Long>> order)
+            throws RequestFailure, InterruptedException {
+        requireLevel(lookup.metadata().get());
+        if (request.getGroupsCount() > MOST_GROUPS) {
+            throw new RequestFailure(
+                    ErrorCode.INVALID_REQUEST, "the request names too many controllers");
+        }
+        List<CompletableFuture<Long>> terms = new ArrayList<>();
+        for (long group : request.getGroupsList()) {
+            terms.add(atGate(group, order));
+        }
+        return HoldResponse.newBuilder().addAllTerms(ShardCalls.await(terms)).build();
+    }
+
+    /** A controller that has moved must not keep a release from the others. */
+    private CompletableFuture<Long> atGate(long group, BiConsumer<CommitGate, Reply<Long>> order) {
+        try {
+            return TransactionAnswers.begin(
+                    lookup.transactions(group), (desk, reply) -> order.accept(desk.gate(), reply));
+        } catch (RequestFailure e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    EndsResponse ends(EndsRequest request) throws RequestFailure, InterruptedException {
+        requireLevel(lookup.metadata().get());
+        List<CompletableFuture<PartitionEnd>> ends = new ArrayList<>();
+        for (int i = 0; i < Math.min(request.getGroupsCount(), MOST_GROUPS); i++) {
+            StreamController partition = lookup.partition(request.getGroups(i));
+            ends.add(
+                    ShardCalls.ask(
+                            partition.shard(), reply -> PartitionEnds.read(partition, reply)));
+        }
+        EndsResponse.Builder response = EndsResponse.newBuilder();
+        for (int i = 0, bytes = 0; i < ends.size() && bytes < PAGE_BYTES; i++) {
+            EndOfPartition end = wire(request.getGroups(i), ShardCalls.await(ends.get(i)));
+            bytes += end.getSerializedSize();
+            response.addPartitions(end);
+        }
+        return response.build();
+    }
+
+    private static EndOfPartition wire(long group, PartitionEnd end) {
+        EndOfPartition.Builder wire =
+                EndOfPartition.newBuilder()
+                        .setGroup(group)
+                        .setTerm(end.term())
+                        .setLowMark(end.lowMark())
+                        .setEnd(end.end())
+                        .setPassEnd(end.passEnd())
+                        .setCleanMark(end.marks().clean())
+                        .setCommonMark(end.marks().common())
+                        .setDueMark(end.marks().due())
+                        .setPurgeMark(end.marks().purge());
+        for (int i = 0; i < end.open().size(); i++) {
+            wire.addOpen(end.open().from(i)).addOpen(end.open().to(i) - end.open().from(i));
+        }
+        return wire.build();
+    }
+
+    private static void requireLevel(MetadataView view) throws RequestFailure {
+        SystemStreamUse.requireLevel(view, "backups", FeatureLevel.MIRRORS);
+    }
+}
