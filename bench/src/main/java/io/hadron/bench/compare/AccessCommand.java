@@ -60,7 +60,7 @@ public final class AccessCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         settings.check(spec.commandLine());
-        Path script = Path.of(System.getProperty("hadron.launcher", home + "/hadron"));
+        Path script = HadronLauncher.script();
         Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
         Path work =
                 Files.createTempDirectory(Files.createDirectories(parent), "hadron-access")

@@ -65,11 +65,7 @@ public final class CompactionCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--mib must be 1 to 2^20, --keys 1 to 2^30, and --seconds at least 1");
         }
-        Path script =
-                Path.of(
-                        System.getProperty(
-                                "hadron.launcher",
-                                System.getProperty("hadron.home", ".") + "/hadron"));
+        Path script = HadronLauncher.script();
         Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
         Path work =
                 Files.createTempDirectory(Files.createDirectories(parent), "hadron-compaction")

@@ -148,7 +148,7 @@ public final class CompareCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--loads must be at least 1");
         }
         Path home = Path.of(System.getProperty("hadron.home", "."));
-        Path script = Path.of(System.getProperty("hadron.launcher", home + "/hadron"));
+        Path script = HadronLauncher.script();
         Path parent = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
         Path work =
                 Files.createTempDirectory(Files.createDirectories(parent), "hadron-compare")

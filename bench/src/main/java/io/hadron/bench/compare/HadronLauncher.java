@@ -50,6 +50,13 @@ final class HadronLauncher implements Launcher {
         this.nodes = nodes;
     }
 
+    /** Returns the script {@code hadron} that has started this process. */
+    static Path script() {
+        return Path.of(
+                System.getProperty(
+                        "hadron.launcher", System.getProperty("hadron.home", ".") + "/hadron"));
+    }
+
     @Override
     public Side side() {
         return Side.HADRON;

@@ -58,11 +58,7 @@ public final class HttpCommand implements Callable<Integer> {
         settings.records = records;
         settings.seconds = seconds;
         settings.check(spec.commandLine());
-        Path script =
-                Path.of(
-                        System.getProperty(
-                                "hadron.launcher",
-                                System.getProperty("hadron.home", ".") + "/hadron"));
+        Path script = HadronLauncher.script();
         Path work = Files.createTempDirectory("hadron-http").toRealPath();
         Findings findings = new Findings(output.text());
         try (WarmPages memory = WarmPages.in(work, false)) {

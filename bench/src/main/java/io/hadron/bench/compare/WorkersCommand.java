@@ -56,7 +56,7 @@ public final class WorkersCommand implements Callable<Integer> {
         if (rounds < 1 || rounds > 10) {
             throw new ParameterException(spec.commandLine(), "--rounds must be 1 to 10");
         }
-        Path script = Path.of(System.getProperty("hadron.launcher", home + "/hadron"));
+        Path script = HadronLauncher.script();
         Path work = Files.createTempDirectory("hadron-workers").toRealPath();
         Findings findings = new Findings(output.text());
         try (Broker node =
