@@ -3,6 +3,7 @@ package io.hadron.bench;
 import io.hadron.bench.compare.AccessCommand;
 import io.hadron.bench.compare.CompactionCommand;
 import io.hadron.bench.compare.CompareCommand;
+import io.hadron.bench.compare.CopiesCommand;
 import io.hadron.bench.compare.HttpCommand;
 import io.hadron.bench.compare.TopicsCommand;
 import io.hadron.bench.compare.WorkersCommand;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Command;
             AccessCommand.class,
             HttpCommand.class,
             CompactionCommand.class,
+            CopiesCommand.class,
             WorkersCommand.class,
             JmhCommand.class,
             LoadProcessCommand.class,

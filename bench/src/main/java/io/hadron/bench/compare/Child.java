@@ -87,6 +87,15 @@ final class Child implements AutoCloseable {
         }
     }
 
+    /** Drops the output, and waits for the exit code 0. */
+    void succeed() {
+        process.inputReader().lines().forEach(_ -> {});
+        int code = process.onExit().join().exitValue();
+        if (code != 0) {
+            throw failed("ended with exit code " + code);
+        }
+    }
+
     /** Sends a line to its standard input. */
     void tell(String line) {
         try {
