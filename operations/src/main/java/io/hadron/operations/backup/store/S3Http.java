@@ -1,5 +1,7 @@
 package io.hadron.operations.backup.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.hadron.operations.OperationFailure;
 import io.hadron.proto.tls.Certificates;
 import io.hadron.proto.tls.TlsFiles;
@@ -46,7 +48,7 @@ final class S3Http implements AutoCloseable {
         }
 
         S3Xml xml() {
-            return new S3Xml(body.array());
+            return new S3Xml(UTF_8.decode(body.duplicate()).toString());
         }
 
         /** Returns whether the object is absent, in a bucket that exists. */

@@ -1,6 +1,6 @@
 package io.hadron.operations.backup.store;
 
-import java.io.ByteArrayInputStream;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,12 +14,11 @@ import javax.xml.stream.XMLStreamReader;
 final class S3Xml {
     private final Map<String, List<String>> texts = new HashMap<>();
 
-    S3Xml(byte[] document) {
+    S3Xml(String document) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         try {
-            XMLStreamReader reader =
-                    factory.createXMLStreamReader(new ByteArrayInputStream(document));
+            XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(document));
             StringBuilder text = new StringBuilder();
             while (reader.hasNext()) {
                 switch (reader.next()) {
