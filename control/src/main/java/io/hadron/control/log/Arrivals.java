@@ -34,6 +34,7 @@ public final class Arrivals {
                     PeerMessage.Report _,
                     PeerMessage.TermRefused _,
                     PeerMessage.EntriesAck _,
+                    PeerMessage.MarkAck _,
                     PeerMessage.CommitNotice _,
                     PeerMessage.Cleaning _,
                     PeerMessage.CopyRequest _ -> {

@@ -95,6 +95,10 @@ final class LogDisk {
         shard.write(new StoreOp.PutState(group, TERMS, index.encode()));
     }
 
+    void terms(TermIndex index, Runnable durable) {
+        shard.write(new StoreOp.PutState(group, TERMS, index.encode()), durable);
+    }
+
     /** Appends a batch. The caller must keep its own reference until {@code durable} runs. */
     void append(StoredBatch batch, Runnable durable) {
         remember(batch);
@@ -161,13 +165,13 @@ final class LogDisk {
         tail.add(batch);
     }
 
-    /** Truncates the log and stores the term index in one write. */
+    /** Truncates the log and stores the term index. The replacement joins the same write. */
     void truncate(long newEnd, TermIndex index, Runnable durable) {
         tail.close();
         shard.cutWrite(); // a truncation must not share a write with earlier appends
         shard.write(new StoreOp.TruncateSuffix(group, newEnd));
         end = newEnd;
-        shard.write(new StoreOp.PutState(group, TERMS, index.encode()), cutting(newEnd, durable));
+        terms(index, cutting(newEnd, durable));
     }
 
     private Runnable cutting(long newEnd, Runnable durable) {

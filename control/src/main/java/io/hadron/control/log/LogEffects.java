@@ -37,6 +37,10 @@ record LogEffects(
                             start,
                             services.host().clock().millis(),
                             () -> log.persisted(start.offset() + 1));
+            case ReplicationEffect.MarkTerm mark ->
+                    disk.terms(
+                            mark.index(),
+                            () -> log.durable(new ReplicationInput.MarkPersisted(mark.term())));
             case ReplicationEffect.Append append ->
                     throw new IllegalStateException(
                             "an append must go through ReplicaLog.append: " + append);

@@ -102,8 +102,6 @@ public final class ReplicaLog {
         givenUp.unreadable(why);
     }
 
-    // ------------------------------------------------------------------ inputs
-
     /**
      * Whether this damaged copy must be dropped and opened anew before the designation is applied.
      */
@@ -237,8 +235,6 @@ public final class ReplicaLog {
         boolean _ = givenUp.leaveToAnother();
     }
 
-    // ------------------------------------------------------------------ appends
-
     /**
      * Appends a batch at the end of the log, in the established term. Writes offset and term into
      * its header.
@@ -257,7 +253,8 @@ public final class ReplicaLog {
         return append(new HeapPayload(batch), 1, true, () -> {});
     }
 
-    private long append(Payload payload, int count, boolean control, Runnable durable) {
+    /** As above, for a batch of either kind. */
+    public long append(Payload payload, int count, boolean control, Runnable durable) {
         shard.checkThread();
         if (!(machine.step(new ReplicationInput.Propose(count)).getFirst()
                 instanceof ReplicationEffect.Append append)) {
@@ -304,8 +301,6 @@ public final class ReplicaLog {
         disk.close();
     }
 
-    // ------------------------------------------------------------------ views
-
     /** The first offset that can be read. */
     public long lowMark() {
         return disk.lowMark();
@@ -329,7 +324,7 @@ public final class ReplicaLog {
         return machine.committedEnd();
     }
 
-    /** The number of term starts between this offset and the committed end. */
+    /** The number of start batches between this offset and the committed end. */
     public long controlOffsetsFrom(long offset) {
         return machine.terms().startsWithin(offset, machine.committedEnd());
     }
@@ -351,6 +346,11 @@ public final class ReplicaLog {
     /** Whether new batches are kept in memory for readers. Thread-safe. */
     public boolean isCached() {
         return cached;
+    }
+
+    /** Whether the last term of this log has started without a batch. */
+    public boolean isMirrorTerm() {
+        return terms().isMarkedAt(endOffset());
     }
 
     public boolean isServing() {

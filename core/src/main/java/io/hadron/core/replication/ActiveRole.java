@@ -23,6 +23,9 @@ abstract sealed class ActiveRole implements ReplicationRole permits Follower, Le
     /** More of this replica's log is durable. */
     abstract void persisted();
 
+    /** The mark of the role's term is durable on this replica. */
+    abstract void markPersisted();
+
     void stateRead(StateRead read) {}
 
     void stateSending(NodeId to) {}

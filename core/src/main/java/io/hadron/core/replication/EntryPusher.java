@@ -52,7 +52,9 @@ final class EntryPusher {
         }
         peer.rewind(shared);
         peer.state = State.STREAMING;
-        if (shared > 0 && (shared == log.endOffset() || peer.isAnythingOnTheWay())) {
+        if (shared > 0
+                && !lacksOnlyMark(peer)
+                && (shared == log.endOffset() || peer.isAnythingOnTheWay())) {
             // New entries may not follow for a while. An empty message lets the peer verify its log
             // and acknowledge it now.
             long lastTerm = log.termBefore(shared);
@@ -68,7 +70,19 @@ final class EntryPusher {
                 && peer.hasRoom(context.window)) {
             peer.reading = true;
             context.emit(new ReadEntries(peer.id, term, peer.next, log.runEnd(peer.next), false));
+        } else if (lacksOnlyMark(peer)) {
+            long end = log.endOffset();
+            peer.markSent = true;
+            context.send(peer.id, entries(peer, log.termBefore(end), term, end, end));
         }
+    }
+
+    /** Once the term has an entry, that entry stands for the mark. */
+    private boolean lacksOnlyMark(PeerProgress peer) {
+        return peer.state == State.STREAMING
+                && !peer.markSent
+                && peer.next == log.endOffset()
+                && log.endsWithMark();
     }
 
     void entriesRead(PeerProgress peer, EntriesRead read) {
@@ -116,8 +130,18 @@ final class EntryPusher {
     private Entries entries(PeerProgress peer, long prevTerm, long entryTerm, long base, long end) {
         long commitEnd = log.committedEnd();
         told(peer, commitEnd);
+        boolean onlyVerifies = base == end && entryTerm == prevTerm;
+        boolean marked = !onlyVerifies && log.terms().isMarkedAt(base);
         return new Entries(
-                term, peer.session, prevTerm, entryTerm, base, end, commitEnd, log.lowMark());
+                term,
+                peer.session,
+                prevTerm,
+                entryTerm,
+                base,
+                end,
+                commitEnd,
+                log.lowMark(),
+                marked);
     }
 
     private void told(PeerProgress peer, long commitEnd) {
@@ -154,6 +178,7 @@ final class EntryPusher {
         return peer.owesAnswer()
                 || peer.reading
                 || peer.next < log.endOffset()
+                || lacksOnlyMark(peer)
                 || peer.noticesLeft > 0
                 || hasNewsFor(peer);
     }

@@ -9,6 +9,7 @@ import io.hadron.core.replication.PeerMessage.CopyRequest;
 import io.hadron.core.replication.PeerMessage.Entries;
 import io.hadron.core.replication.PeerMessage.EntriesAck;
 import io.hadron.core.replication.PeerMessage.FenceRequest;
+import io.hadron.core.replication.PeerMessage.MarkAck;
 import io.hadron.core.replication.PeerMessage.Report;
 import io.hadron.core.replication.PeerMessage.StateOffer;
 import io.hadron.core.replication.ReplicationEffect.ReadEntries;
@@ -95,6 +96,7 @@ public final class Follower extends ActiveRole {
                     PeerMessage.Cleaning _,
                     PeerMessage.TermRefused _,
                     EntriesAck _,
+                    MarkAck _,
                     CopiedEntries _,
                     CopiedState _ -> {}
         }
@@ -144,19 +146,47 @@ public final class Follower extends ActiveRole {
             report();
             return;
         }
+        if (e.isMark()) {
+            mark(e);
+            return;
+        }
         long held = heldEnd(e);
         boolean complete = held >= e.end();
         if (!complete) {
             if (held < log.endOffset() && !cut(held)) {
                 return;
             }
-            log.append(e.entryTerm(), held, e.end());
+            log.append(e.entryTerm(), e.marked(), held, e.end());
         }
         verifiedEnd = Math.max(verifiedEnd, e.end());
         if (complete) {
             acknowledge();
         }
         learnCommit(e.committedEnd(), e.lowMark());
+    }
+
+    /**
+     * Takes the mark in place of all entries behind it. A mark that comes again cuts nothing:
+     * entries of its term may follow it by then.
+     */
+    private void mark(Entries mark) {
+        if (log.terms().lastTerm() < term) {
+            if (mark.base() < log.endOffset() && !cut(mark.base())) {
+                return;
+            }
+            log.mark(term);
+        } else if (log.isMarkDurable(term)) {
+            markPersisted();
+        }
+        verifiedEnd = Math.max(verifiedEnd, mark.base());
+        learnCommit(mark.committedEnd(), mark.lowMark());
+    }
+
+    @Override
+    void markPersisted() {
+        if (leader != null) {
+            context.send(leader, new MarkAck(term, session));
+        }
     }
 
     /**
@@ -274,7 +304,12 @@ public final class Follower extends ActiveRole {
                     new SendEntries(
                             read.to(),
                             new CopiedEntries(
-                                    term, log.termBefore(base), entryTerm, base, read.end())));
+                                    term,
+                                    log.termBefore(base),
+                                    entryTerm,
+                                    base,
+                                    read.end(),
+                                    log.terms().isMarkedAt(base))));
         }
     }
 

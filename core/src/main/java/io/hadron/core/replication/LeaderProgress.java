@@ -4,6 +4,7 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerMessage.EntriesAck;
 import io.hadron.core.replication.PeerMessage.FenceRequest;
+import io.hadron.core.replication.PeerMessage.MarkAck;
 import io.hadron.core.replication.PeerMessage.Report;
 import io.hadron.core.replication.PeerProgress.State;
 import io.hadron.core.replication.ReplicationInput.Designated;
@@ -97,6 +98,7 @@ final class LeaderProgress {
         peer.session = context.nextSession();
         peer.ackedBefore = peer.acked;
         peer.sessionAcked = 0;
+        peer.markSent = false;
         peer.quietTicks = 0;
         peer.nextRepeat = 1;
         peer.openQuestions = 1;
@@ -104,11 +106,11 @@ final class LeaderProgress {
     }
 
     /**
-     * Starts sending entries to all peers that have reported. The log is complete and the
-     * term-start batch appended.
+     * Starts sending entries to all peers that have reported. The log is complete and has the start
+     * of the term.
      */
-    void begin(long termStart) {
-        quorum.begin(termStart, peers);
+    void begin(TermIndex.Start start) {
+        quorum.begin(start, peers);
         for (PeerProgress peer : peers) {
             if (peer.state == State.KNOWN) {
                 stream(peer);
@@ -180,25 +182,45 @@ final class LeaderProgress {
         // Below the low mark the terms are gone, so the logs cannot be compared. The reported end
         // must do.
         long proven = shared < log.lowMark() ? report.endOffset() : shared;
-        quorum.checkForLoss(peer, proven);
+        quorum.checkForLoss(peer, proven, report.terms().lastTerm());
         pusher.begin(peer, shared);
     }
 
     void acked(NodeId from, EntriesAck ack) {
-        PeerProgress peer = find(peers, from);
-        if (peer == null || peer.session != ack.session() || !quorum.hasBegun()) {
-            return;
+        PeerProgress peer = inSession(from, ack.session());
+        if (peer != null) {
+            acked(peer, ack.verifiedEnd());
         }
-        long end = ack.verifiedEnd();
+    }
+
+    void markAcked(NodeId from, MarkAck ack) {
+        PeerProgress peer = inSession(from, ack.session());
+        if (peer != null) {
+            peer.startAcked();
+            peer.patience = PATIENCE_TICKS;
+            quorum.markHeld(from);
+            acked(peer, quorum.termStart());
+        }
+    }
+
+    /** Returns the peer if its acknowledgements of this session count. */
+    private @Nullable PeerProgress inSession(NodeId id, long session) {
+        PeerProgress peer = find(peers, id);
+        return peer != null && peer.session == session && quorum.hasBegun() ? peer : null;
+    }
+
+    private void acked(PeerProgress peer, long end) {
         Invariant.check(
                 end <= log.endOffset(),
                 "peer acknowledged %d, but the log ends at %d",
                 end,
                 log.endOffset());
         peer.quietTicks = 0;
-        peer.arrived(
-                end); // even if the end is not new: after a late report, entries may have been sent
-        // twice
+        // Even if the end is not new: after a late report, entries may have been sent twice.
+        peer.arrived(end);
+        if (end > quorum.termStart()) {
+            peer.startAcked();
+        }
         if (end > peer.sessionAcked) {
             peer.sessionAcked = end;
             peer.patience = PATIENCE_TICKS;
@@ -214,6 +236,10 @@ final class LeaderProgress {
     /** Registers that a replica, possibly this one, durably holds the log up to {@code end}. */
     void held(NodeId replica, long end) {
         quorum.held(replica, end);
+    }
+
+    void markPersisted() {
+        quorum.markHeld(context.self);
     }
 
     boolean startIsHeld() {

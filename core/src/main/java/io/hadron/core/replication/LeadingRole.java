@@ -39,6 +39,10 @@ abstract sealed class LeadingRole extends ActiveRole permits RecoveringLeader, E
                 progress.acked(from, m);
                 heldMore();
             }
+            case PeerMessage.MarkAck m -> {
+                progress.markAcked(from, m);
+                heldMore();
+            }
             case CopiedEntries m -> copied(from, m);
             case CopiedState m -> copied(from, m);
             case PeerMessage.FenceRequest _,
@@ -54,6 +58,12 @@ abstract sealed class LeadingRole extends ActiveRole permits RecoveringLeader, E
     @Override
     final void persisted() {
         progress.held(context.self, context.log.durableEnd());
+        heldMore();
+    }
+
+    @Override
+    final void markPersisted() {
+        progress.markPersisted();
         heldMore();
     }
 

@@ -3,7 +3,7 @@ package io.hadron.core.replication;
 /**
  * The end of a replica's log, for comparing logs.
  *
- * @param lastTerm the term of the last entry, 0 for an empty log
+ * @param lastTerm the term of the last entry or mark, 0 for an empty log
  * @param endOffset the offset after the last entry
  */
 public record LogSummary(long lastTerm, long endOffset) {

@@ -81,13 +81,16 @@ public sealed interface PeerMessage {
     /**
      * Leader to replica: one or more whole batches of the same term. The batches are sent along
      * with the message. If {@code base == end}, there are none, and the message only lets the
-     * replica verify its log below {@code base}.
+     * replica verify its log below {@code base}. With {@code marked}, such a message is the mark of
+     * the leader's term.
      *
      * @param prevTerm the term of the entry at {@code base - 1}; 0 at the very beginning
-     * @param entryTerm the term of the entries; equals {@code prevTerm} if there are none
+     * @param entryTerm the term of the entries; equals {@code prevTerm} if there are none and this
+     *     is no mark
      * @param committedEnd the end of the entries that the leader knows to be committed; until its
      *     term is established, these are entries of earlier terms
      * @param lowMark the first offset that the leader's log still has
+     * @param marked whether {@code entryTerm} starts with a mark
      */
     record Entries(
             long term,
@@ -97,7 +100,8 @@ public sealed interface PeerMessage {
             long base,
             long end,
             long committedEnd,
-            long lowMark)
+            long lowMark,
+            boolean marked)
             implements PeerMessage {
         public Entries {
             check(term > 0 && session > 0, "entries", term, session);
@@ -108,6 +112,28 @@ public sealed interface PeerMessage {
                     entryTerm);
             check(0 <= base && base <= end, "entries", base, end);
             check(committedEnd >= 0 && lowMark >= 0, "entries' marks", committedEnd, lowMark);
+            check(
+                    !marked || base < end || (prevTerm < term && entryTerm == term),
+                    "mark of a term",
+                    prevTerm,
+                    entryTerm);
+        }
+
+        public Entries(
+                long term,
+                long session,
+                long prevTerm,
+                long entryTerm,
+                long base,
+                long end,
+                long committedEnd,
+                long lowMark) {
+            this(term, session, prevTerm, entryTerm, base, end, committedEnd, lowMark, false);
+        }
+
+        /** Whether this is the mark with which the leader's term starts at {@code base}. */
+        public boolean isMark() {
+            return marked && base == end;
         }
     }
 
@@ -115,6 +141,16 @@ public sealed interface PeerMessage {
     record EntriesAck(long term, long session, long verifiedEnd) implements PeerMessage {
         public EntriesAck {
             check(term > 0 && session > 0 && verifiedEnd >= 0, "acknowledgement", term, session);
+        }
+    }
+
+    /**
+     * Replica to leader: the mark of your term is durable here, with your log before it. An {@link
+     * EntriesAck} cannot say so, because the mark does not move the end.
+     */
+    record MarkAck(long term, long session) implements PeerMessage {
+        public MarkAck {
+            check(term > 0 && session > 0, "acknowledgement of a mark", term, session);
         }
     }
 
@@ -144,8 +180,11 @@ public sealed interface PeerMessage {
     /**
      * Answer to a {@link CopyRequest}: one or more whole batches of the same term, sent along with
      * the message.
+     *
+     * @param marked whether {@code entryTerm} starts with a mark
      */
-    record CopiedEntries(long term, long prevTerm, long entryTerm, long base, long end)
+    record CopiedEntries(
+            long term, long prevTerm, long entryTerm, long base, long end, boolean marked)
             implements PeerMessage {
         public CopiedEntries {
             check(
@@ -155,6 +194,10 @@ public sealed interface PeerMessage {
                     entryTerm);
             check(term > 0 && entryTerm > 0, "copied entries", term, entryTerm);
             check(0 <= base && base < end, "copied entries", base, end);
+        }
+
+        public CopiedEntries(long term, long prevTerm, long entryTerm, long base, long end) {
+            this(term, prevTerm, entryTerm, base, end, false);
         }
     }
 

@@ -64,6 +64,17 @@ final class PeerProgress {
     /** The end that the peer has acknowledged in the current session. */
     long sessionAcked;
 
+    /**
+     * The first and the last session in which the peer acknowledged the start of the term; 0 for
+     * none.
+     */
+    long firstStartAck;
+
+    long lastStartAck;
+
+    /** Whether the mark of the term was sent in the current session. */
+    boolean markSent;
+
     /** The end of the entries sent. */
     long next;
 
@@ -162,9 +173,26 @@ final class PeerProgress {
         reading = false;
     }
 
-    /** Whether an acknowledgement for sent entries is missing. */
+    void startAcked() {
+        lastStartAck = session;
+        if (firstStartAck == 0) {
+            firstStartAck = session;
+        }
+    }
+
+    /** Whether the peer has acknowledged the start of the term in the current session. */
+    boolean holdsStart() {
+        return lastStartAck == session;
+    }
+
+    /** Whether the peer has acknowledged the start of the term in an earlier session. */
+    boolean heldStartBefore() {
+        return 0 < firstStartAck && firstStartAck < session;
+    }
+
+    /** Whether an acknowledgement for sent entries or the mark is missing. */
     boolean owesAnswer() {
-        return sessionAcked < next || sentCount > 0;
+        return sessionAcked < next || sentCount > 0 || (markSent && !holdsStart());
     }
 
     @Override

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader that does not serve clients yet. It fences a majority of the last established replica
- * set, adopts the most up-to-date log among them, and replicates its term-start batch to a majority
- * of its own set.
+ * set, adopts the most up-to-date log among them, and replicates the start of its term to a
+ * majority of its own set.
  *
  * <p>If so many members are learners that the others are no majority, all the others together
  * suffice, provided that every majority contains at least one of them. A learner then counts again
- * once it holds the term-start batch.
+ * once it holds the start of the term.
  */
 public final class RecoveringLeader extends LeadingRole {
 
@@ -30,7 +30,7 @@ public final class RecoveringLeader extends LeadingRole {
         COLLECTING,
         /** Copies the missing end of a more up-to-date log. */
         COPYING,
-        /** Waits until a majority of the term's replica set holds the term-start batch. */
+        /** Waits until a majority of the term's replica set holds the start of the term. */
         STARTING,
         /** Has asked the controller to establish the term. */
         REPORTED
@@ -57,6 +57,10 @@ public final class RecoveringLeader extends LeadingRole {
     private boolean awaitsLeader;
 
     private int handOverTicksLeft = HAND_OVER_TICKS;
+
+    /** The next offset to copy. Own entries from there on stay until their replacement is here. */
+    private long copyAt;
+
     private long copyEnd;
     private int ticks;
 
@@ -204,19 +208,30 @@ public final class RecoveringLeader extends LeadingRole {
                 context.emit(new RequestNewTerm(term(), best));
             } else {
                 copiesState = true;
+                copyAt = log.endOffset();
                 copyFrom(best, report, shared);
             }
             return;
         }
-        if (shared < log.endOffset()) {
-            if (shared < log.committedEnd()) {
-                context.giveUp(StopReason.DIVERGED_BELOW_COMMIT);
-                return;
-            }
-            log.cut(shared);
+        if (shared < log.committedEnd()) {
+            context.giveUp(StopReason.DIVERGED_BELOW_COMMIT);
+            return;
         }
         copiesState = false;
-        copyFrom(best, report, log.endOffset());
+        copyAt = shared;
+        if (shared < report.endOffset()) {
+            copyFrom(best, report, shared);
+        } else {
+            // The other log is better only by a mark.
+            cutOwnTail();
+            start();
+        }
+    }
+
+    private void cutOwnTail() {
+        if (copyAt < log.endOffset()) {
+            log.cut(copyAt);
+        }
     }
 
     private void copyFrom(NodeId best, Report report, long from) {
@@ -254,16 +269,18 @@ public final class RecoveringLeader extends LeadingRole {
     void copied(NodeId from, CopiedEntries copy) {
         if (phase != Phase.COPYING
                 || !from.equals(source)
-                || copy.base() != log.endOffset()
+                || copy.base() != copyAt
                 || copy.end() > copyEnd
                 || copy.prevTerm() != log.termBefore(copy.base())) {
             return;
         }
-        log.append(copy.entryTerm(), copy.base(), copy.end());
+        cutOwnTail();
+        log.append(copy.entryTerm(), copy.marked(), copy.base(), copy.end());
         copyOn(from);
     }
 
     private void copyOn(NodeId from) {
+        copyAt = log.endOffset();
         ticks = 0;
         if (log.endOffset() < copyEnd) {
             context.send(from, new CopyRequest(term(), log.endOffset(), copyEnd));
@@ -274,10 +291,13 @@ public final class RecoveringLeader extends LeadingRole {
 
     private void start() {
         Invariant.check(phase == Phase.COLLECTING || phase == Phase.COPYING, "start in %s", phase);
-        long start = log.endOffset();
-        log.appendTermStart(term());
+        if (designation.marked()) {
+            log.mark(term());
+        } else {
+            log.appendTermStart(term());
+        }
         phase = Phase.STARTING;
-        progress.begin(start);
+        progress.begin(log.terms().starts().getLast());
     }
 
     @Override

@@ -5,9 +5,9 @@ import io.hadron.core.replication.ReplicationEffect.AppendEntries;
 import io.hadron.core.replication.ReplicationEffect.AppendTermStart;
 import io.hadron.core.replication.ReplicationEffect.CommitAdvanced;
 import io.hadron.core.replication.ReplicationEffect.InstallState;
+import io.hadron.core.replication.ReplicationEffect.MarkTerm;
 import io.hadron.core.replication.ReplicationEffect.Truncate;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The bounds of this replica's log in any role: its begin and end, its terms, and its durable and
@@ -29,6 +29,9 @@ final class ReplicaLog {
      */
     private int openCuts;
 
+    /** The start of this term is known to be durable. Kept up to date only for marks. */
+    private long durableMark;
+
     ReplicaLog(ReplicaState state, List<ReplicationEffect> effects) {
         this.effects = effects;
         terms = state.terms();
@@ -36,6 +39,7 @@ final class ReplicaLog {
         endOffset = state.endOffset();
         durableEnd = state.endOffset();
         committedEnd = state.committedEnd();
+        durableMark = terms.lastTerm();
     }
 
     /** Returns the term of the entry before an offset, or 0 at offset 0. */
@@ -62,13 +66,41 @@ final class ReplicaLog {
         Invariant.check(
                 terms.lastTerm() < term, "term %d started after term %d", term, terms.lastTerm());
         long start = endOffset;
-        terms = terms.with(term, start);
+        terms = terms.cutTo(start).with(term, start);
         endOffset++;
         effects.add(new AppendTermStart(term, start, terms));
     }
 
-    /** Appends entries received from another replica. All of them have the same term. */
-    void append(long entryTerm, long base, long end) {
+    /** Starts a term at the end of the log, without a batch. Replaces the mark of an empty term. */
+    void mark(long term) {
+        Invariant.check(
+                terms.lastTerm() < term, "term %d marked after term %d", term, terms.lastTerm());
+        terms = terms.cutTo(endOffset).with(new TermIndex.Start(term, endOffset, true));
+        effects.add(new MarkTerm(term, terms));
+    }
+
+    void markPersisted(long term) {
+        durableMark = Math.max(durableMark, term);
+    }
+
+    boolean isMarkDurable(long term) {
+        return durableMark == term;
+    }
+
+    /** Whether the log ends with the mark of a term that has no entry yet. */
+    boolean endsWithMark() {
+        return !terms.starts().isEmpty() && terms.starts().getLast().offset() == endOffset;
+    }
+
+    /**
+     * Appends entries received from another replica. All of them have the same term. They replace a
+     * mark at the end of the log, even that of a higher term: such a term was never established.
+     *
+     * @param marked whether the term of the entries starts with a mark
+     */
+    void append(long entryTerm, boolean marked, long base, long end) {
+        TermIndex before = terms;
+        terms = terms.cutTo(endOffset);
         Invariant.check(
                 base == endOffset && base < end,
                 "entries appended at %d, but the log ends at %d",
@@ -79,18 +111,18 @@ final class ReplicaLog {
                 "an entry of term %d after term %d",
                 entryTerm,
                 terms.lastTerm());
-        @Nullable TermIndex changed = null;
+
         if (entryTerm > terms.lastTerm()) {
-            terms = terms.with(entryTerm, base);
-            changed = terms;
+            terms = terms.with(new TermIndex.Start(entryTerm, base, marked));
         }
         endOffset = end;
-        effects.add(new AppendEntries(entryTerm, base, end, changed));
+        effects.add(new AppendEntries(entryTerm, base, end, terms.equals(before) ? null : terms));
     }
 
     /**
      * Removes all entries from {@code newEnd} on. The caller has checked that none of them is
-     * committed.
+     * committed. The caller must append or mark in the same step: the first entry removed may stand
+     * for the mark of an established term.
      */
     void cut(long newEnd) {
         Invariant.check(

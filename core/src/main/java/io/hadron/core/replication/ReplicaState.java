@@ -29,7 +29,7 @@ public record ReplicaState(
                             + " to "
                             + endOffset);
         }
-        if (!terms.starts().isEmpty() && terms.starts().getLast().offset() >= endOffset) {
+        if (!terms.starts().isEmpty() && terms.starts().getLast().end() > endOffset) {
             throw new IllegalArgumentException("last term starts beyond the log end " + endOffset);
         }
     }

@@ -62,6 +62,12 @@ public sealed interface ReplicationEffect {
     record AppendTermStart(long term, long offset, TermIndex index) implements ReplicationEffect {}
 
     /**
+     * Store the term index, which ends with the mark of this term. Once it is durable, pass {@link
+     * ReplicationInput.MarkPersisted}.
+     */
+    record MarkTerm(long term, TermIndex index) implements ReplicationEffect {}
+
+    /**
      * Write a batch at {@code baseOffset}. Once it is durable, pass {@link
      * ReplicationInput.Persisted}.
      */
@@ -80,7 +86,7 @@ public sealed interface ReplicationEffect {
     /**
      * Truncate the log to {@code newEnd} and store the term index in one write, then pass {@link
      * ReplicationInput.Truncated}. All entries from {@code newEnd} on must be gone, in memory and
-     * on disk.
+     * on disk. The next effect appends or marks, and must be part of the same write.
      */
     record Truncate(long newEnd, TermIndex index) implements ReplicationEffect {}
 
@@ -93,7 +99,7 @@ public sealed interface ReplicationEffect {
 
     /**
      * Tell the controller that a majority of the term's replica set holds the log up to and
-     * including the term-start batch.
+     * including the start of the term.
      */
     record EstablishTerm(long term) implements ReplicationEffect {}
 
@@ -111,7 +117,8 @@ public sealed interface ReplicationEffect {
 
     /**
      * All entries below {@code endOffset} are committed: consumers may see them, and producers may
-     * rely on them. Leaders and followers emit this.
+     * rely on them. Leaders and followers emit this. A leader emits it in each term, even if the
+     * term starts with a mark and commits nothing new.
      */
     record CommitAdvanced(long endOffset) implements ReplicationEffect {}
 

@@ -17,6 +17,8 @@ public sealed interface ReplicationInput {
      * @param establishedReplicas the replica set of the last established term, empty for none
      * @param learners replicas that receive the log but do not count for fencing, for commit or as
      *     a source of recovery: members that have lost data, and nodes that are to become members
+     * @param marked whether the term starts with a mark, which takes no offset, instead of a batch;
+     *     only the leader uses this
      */
     record Designated(
             long term,
@@ -24,7 +26,8 @@ public sealed interface ReplicationInput {
             ReplicaSet replicas,
             long establishedTerm,
             ReplicaSet establishedReplicas,
-            ReplicaSet learners)
+            ReplicaSet learners,
+            boolean marked)
             implements ReplicationInput {
 
         public Designated {
@@ -38,6 +41,16 @@ public sealed interface ReplicationInput {
             if (establishedTerm > 0 && establishedReplicas.isEmpty()) {
                 throw new IllegalArgumentException("an established term needs a replica set");
             }
+        }
+
+        public Designated(
+                long term,
+                NodeId leader,
+                ReplicaSet replicas,
+                long establishedTerm,
+                ReplicaSet establishedReplicas,
+                ReplicaSet learners) {
+            this(term, leader, replicas, establishedTerm, establishedReplicas, learners, false);
         }
 
         public Designated(
@@ -122,6 +135,9 @@ public sealed interface ReplicationInput {
 
     /** All entries of this replica below {@code endOffset} are durable. */
     record Persisted(long endOffset) implements ReplicationInput {}
+
+    /** The mark of {@link ReplicationEffect.MarkTerm} is durable, and with it the log before it. */
+    record MarkPersisted(long term) implements ReplicationInput {}
 
     /**
      * The truncation of {@link ReplicationEffect.Truncate} is durable. The driver must pass it

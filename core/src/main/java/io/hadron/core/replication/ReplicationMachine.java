@@ -10,6 +10,7 @@ import io.hadron.core.replication.ReplicationInput.EstablishedAccepted;
 import io.hadron.core.replication.ReplicationInput.EstablishedRefused;
 import io.hadron.core.replication.ReplicationInput.FencePersisted;
 import io.hadron.core.replication.ReplicationInput.HigherTermSeen;
+import io.hadron.core.replication.ReplicationInput.MarkPersisted;
 import io.hadron.core.replication.ReplicationInput.PeerDown;
 import io.hadron.core.replication.ReplicationInput.PeerUp;
 import io.hadron.core.replication.ReplicationInput.Persisted;
@@ -139,6 +140,7 @@ public final class ReplicationMachine {
             case StateSending i -> stateSending(i);
             case StateInstalled i -> cutPersisted(i.base());
             case Persisted i -> persisted(i.endOffset());
+            case MarkPersisted i -> markPersisted(i.term());
             case Truncated i -> cutPersisted(i.newEnd());
             case Trimmed i -> log.trimmed(i.lowMark());
             case ReplicationTick _ -> {
@@ -206,6 +208,13 @@ public final class ReplicationMachine {
         log.persisted(end);
         if (role() instanceof ActiveRole active) {
             active.persisted();
+        }
+    }
+
+    private void markPersisted(long term) {
+        log.markPersisted(term);
+        if (term == role().term() && role() instanceof ActiveRole active) {
+            active.markPersisted();
         }
     }
 

@@ -206,6 +206,7 @@ final class RoleTransitions {
             case PeerMessage.Report _,
                     PeerMessage.TermRefused _,
                     PeerMessage.EntriesAck _,
+                    PeerMessage.MarkAck _,
                     PeerMessage.CleanReport _,
                     PeerMessage.CopiedEntries _,
                     PeerMessage.CopiedState _ ->

@@ -9,11 +9,20 @@ import java.util.List;
  * ascending. The index finds the full 64-bit term of an offset, which a batch header does not hold,
  * and the longest prefix that two logs share. Immutable. It changes once per term, and is stored in
  * the same write as the entry that changes it.
+ *
+ * <p>A term of a mirror starts with a <em>mark</em> instead of a batch. The mark takes no offset
+ * and exists only in this index. While its term has no entry, it lies at the end of the log, and
+ * the next entry or mark replaces it. So empty terms do not pile up.
  */
 public record TermIndex(List<Start> starts) {
 
-    /** A term and the offset of its first entry. */
-    public record Start(long term, long offset) {
+    /**
+     * A term and the offset of its first entry.
+     *
+     * @param marked whether the term starts with a mark; otherwise its first entry is its start
+     *     batch
+     */
+    public record Start(long term, long offset, boolean marked) {
 
         public Start {
             if (term < 1 || offset < 0) {
@@ -21,11 +30,21 @@ public record TermIndex(List<Start> starts) {
                         "invalid term start: term " + term + " at " + offset);
             }
         }
+
+        public Start(long term, long offset) {
+            this(term, offset, false);
+        }
+
+        /** Returns the end of a log that holds this start and nothing after it. */
+        long end() {
+            return marked ? offset : offset + 1;
+        }
     }
 
     public static final TermIndex EMPTY = new TermIndex(List.of());
 
     private static final byte FORMAT = 1;
+    private static final byte FORMAT_WITH_MARKS = 2;
     private static final int ENTRY_BYTES = 16;
     private static final int MAX_ENTRIES = 1 << 20;
 
@@ -41,7 +60,7 @@ public record TermIndex(List<Start> starts) {
         }
     }
 
-    /** Returns the term of the last entry, or 0 for an empty log. */
+    /** Returns the term of the last entry or mark, or 0 for an empty log. */
     public long lastTerm() {
         return starts.isEmpty() ? 0 : starts.getLast().term;
     }
@@ -55,15 +74,29 @@ public record TermIndex(List<Start> starts) {
         return i < 0 ? 0 : starts.get(i).term;
     }
 
-    /** Returns the number of terms that begin at or after {@code from} and below {@code end}. */
-    public long startsWithin(long from, long end) {
-        return starts.stream().filter(s -> s.offset >= from && s.offset < end).count();
+    /** Whether the term at an offset starts with a mark. */
+    public boolean isMarkedAt(long offset) {
+        int i = floor(offset);
+        return i >= 0 && starts.get(i).marked;
     }
 
-    /** Moves an end back over the term starts that lie directly before it. */
+    /** Whether any term starts with a mark. */
+    public boolean hasMarks() {
+        return starts.stream().anyMatch(Start::marked);
+    }
+
+    /** Returns the number of start batches at or after {@code from} and below {@code end}. */
+    public long startsWithin(long from, long end) {
+        return starts.stream().filter(s -> !s.marked && s.offset >= from && s.offset < end).count();
+    }
+
+    /** Moves an end back over the start batches that lie directly before it. */
     public long beforeStarts(long end) {
         long at = end;
         for (int i = floor(end - 1); i >= 0 && starts.get(i).offset == at - 1; i--) {
+            if (starts.get(i).marked) {
+                break;
+            }
             at--;
         }
         return at;
@@ -71,13 +104,20 @@ public record TermIndex(List<Start> starts) {
 
     /** Returns a copy with one more term. */
     public TermIndex with(long term, long offset) {
+        return with(new Start(term, offset));
+    }
+
+    TermIndex with(Start start) {
         var longer = new ArrayList<>(starts);
-        longer.add(new Start(term, offset));
+        longer.add(start);
         return new TermIndex(longer);
     }
 
     /** Returns a copy without the terms that begin at {@code end} or later, for a truncated log. */
     public TermIndex cutTo(long end) {
+        if (starts.isEmpty() || starts.getLast().offset < end) {
+            return this;
+        }
         return new TermIndex(starts.stream().filter(s -> s.offset < end).toList());
     }
 
@@ -128,13 +168,18 @@ public record TermIndex(List<Start> starts) {
 
     /**
      * Returns the stored form: a format byte and the number of terms, then term and offset of each
-     * start, big-endian.
+     * start, big-endian. Only an index with marks has format 2, which adds a byte to each start: 1
+     * for a mark, 0 for a batch.
      */
     public byte[] encode() {
-        var buffer = ByteBuffer.allocate(1 + 4 + starts.size() * ENTRY_BYTES);
-        buffer.put(FORMAT).putInt(starts.size());
+        boolean marks = hasMarks();
+        var buffer = ByteBuffer.allocate(1 + 4 + starts.size() * entryBytes(marks));
+        buffer.put(marks ? FORMAT_WITH_MARKS : FORMAT).putInt(starts.size());
         for (Start start : starts) {
             buffer.putLong(start.term).putLong(start.offset);
+            if (marks) {
+                buffer.put((byte) (start.marked ? 1 : 0));
+            }
         }
         return buffer.array();
     }
@@ -146,18 +191,24 @@ public record TermIndex(List<Start> starts) {
      */
     public static TermIndex decode(byte[] bytes) {
         var buffer = ByteBuffer.wrap(bytes);
-        if (buffer.remaining() < 5 || buffer.get() != FORMAT) {
+        byte format = buffer.remaining() < 5 ? 0 : buffer.get();
+        boolean marks = format == FORMAT_WITH_MARKS;
+        if (format != FORMAT && !marks) {
             throw new IllegalArgumentException("unknown format of a term index");
         }
         int count = buffer.getInt();
-        if (count < 0 || count > MAX_ENTRIES || buffer.remaining() != count * ENTRY_BYTES) {
+        if (count < 0 || count > MAX_ENTRIES || buffer.remaining() != count * entryBytes(marks)) {
             throw new IllegalArgumentException("a term index has the wrong length");
         }
         var starts = new ArrayList<Start>(count);
         for (int i = 0; i < count; i++) {
-            starts.add(new Start(buffer.getLong(), buffer.getLong()));
+            starts.add(new Start(buffer.getLong(), buffer.getLong(), marks && buffer.get() != 0));
         }
         return new TermIndex(starts);
+    }
+
+    private static int entryBytes(boolean marks) {
+        return marks ? ENTRY_BYTES + 1 : ENTRY_BYTES;
     }
 
     private int floor(long offset) {

@@ -3,10 +3,12 @@ package io.hadron.core.replication;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.PeerProgress.State;
 import io.hadron.core.replication.ReplicationEffect.AllAdvanced;
+import io.hadron.core.replication.ReplicationEffect.CommitAdvanced;
 import io.hadron.core.replication.ReplicationEffect.LearnerCaughtUp;
 import io.hadron.core.replication.ReplicationEffect.ReplicaDamaged;
 import io.hadron.core.replication.ReplicationInput.Designated;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ final class TermQuorum {
     /** Prepares a peer that is new in this term. */
     void admit(PeerProgress peer) {
         peer.learner = designation.learners().contains(peer.id);
-        peer.learnerTarget = learnerTarget();
+        peer.learnerTarget = log.committedEnd();
     }
 
     /** Returns true if the peer has become a learner, and needs a new session. */
@@ -58,7 +60,8 @@ final class TermQuorum {
             peer.damaged = false;
             peer.caughtUp = false;
             peer.acked = 0;
-            peer.learnerTarget = learnerTarget();
+            peer.firstStartAck = 0;
+            peer.learnerTarget = log.committedEnd();
             if (commit != null) {
                 commit.forget(peer.id);
             }
@@ -70,22 +73,11 @@ final class TermQuorum {
         return demoted;
     }
 
-    /**
-     * Returns the end that a learner must reach before it may count: all entries committed so far,
-     * and the term-start batch.
-     */
-    private long learnerTarget() {
-        return commit == null
-                ? log.committedEnd()
-                : Math.max(log.committedEnd(), commit.termStart() + 1);
-    }
-
-    /** Starts to count acknowledgements, once the term-start batch is appended. */
-    void begin(long termStart, List<PeerProgress> peers) {
-        commit = new CommitIndex(designation.replicas(), termStart);
+    /** Starts to count acknowledgements, once the log has the start of the term. */
+    void begin(TermIndex.Start start, List<PeerProgress> peers) {
+        commit = new CommitIndex(designation.replicas(), start.offset(), start.marked());
         for (PeerProgress peer : peers) {
             commit.count(peer.id, !peer.learner && !peer.damaged);
-            peer.learnerTarget = Math.max(peer.learnerTarget, termStart + 1);
         }
     }
 
@@ -93,14 +85,24 @@ final class TermQuorum {
         return commit != null;
     }
 
+    /** Returns the offset at which the term starts. The term must have begun. */
+    long termStart() {
+        return Objects.requireNonNull(commit).termStart();
+    }
+
     void establish() {
         established = true;
+        if (log.committedEnd() == log.endOffset()) {
+            // A mark may commit nothing new, but the log's owner waits for a commit in each term.
+            context.emit(new CommitAdvanced(log.committedEnd()));
+        }
         advance();
     }
 
-    /** Compares the end that a peer's report proves with the end that the peer has acknowledged. */
-    void checkForLoss(PeerProgress peer, long proven) {
-        if (commit == null || proven >= peer.ackedBefore) {
+    /** Compares the end and the last term of a peer's report with its acknowledgements. */
+    void checkForLoss(PeerProgress peer, long proven, long lastTerm) {
+        boolean lostStart = peer.heldStartBefore() && lastTerm < term;
+        if (commit == null || (proven >= peer.ackedBefore && !lostStart)) {
             return;
         }
         if (peer.learner) {
@@ -126,15 +128,22 @@ final class TermQuorum {
      */
     private void forgotten(PeerProgress peer, CommitIndex commit) {
         peer.caughtUp = false;
-        peer.learnerTarget = learnerTarget();
+        peer.learnerTarget = log.committedEnd();
         peer.acked = 0;
         peer.ackedBefore = 0;
+        peer.firstStartAck = 0;
         peer.rewind(0);
         commit.forget(peer.id);
     }
 
     void held(NodeId replica, long end) {
         if (commit != null && commit.persisted(replica, end)) {
+            advance();
+        }
+    }
+
+    void markHeld(NodeId replica) {
+        if (commit != null && commit.markPersisted(replica)) {
             advance();
         }
     }
@@ -157,8 +166,8 @@ final class TermQuorum {
 
     /**
      * True if the set has no majority without its learners, so that the term could never be
-     * established. In that case a learner may count as soon as it holds the term-start batch: a log
-     * with this batch also contains all entries that earlier terms committed.
+     * established. In that case a learner may count as soon as it holds the start of the term: such
+     * a log also contains all entries that earlier terms committed.
      */
     private boolean needsLearners() {
         int counted = 0;
@@ -175,6 +184,7 @@ final class TermQuorum {
                 && peer.learner
                 && !peer.caughtUp
                 && peer.state == State.STREAMING
+                && peer.holdsStart()
                 && peer.sessionAcked >= peer.learnerTarget
                 && peer.next == log.endOffset()) {
             peer.caughtUp = true;

@@ -1,6 +1,7 @@
 package io.hadron.core.replication;
 
 import io.hadron.core.model.NodeId;
+import io.hadron.core.replication.PeerMessage.Entries;
 import io.hadron.core.replication.PeerMessage.FenceRequest;
 import io.hadron.core.replication.PeerMessage.Report;
 import io.hadron.core.replication.ReplicationInput.Designated;
@@ -64,7 +65,41 @@ final class BugPlanter {
     private static Designated with(
             Designated d, NodeId leader, ReplicaSet established, ReplicaSet learners) {
         return new Designated(
-                d.term(), leader, d.replicas(), d.establishedTerm(), established, learners);
+                d.term(),
+                leader,
+                d.replicas(),
+                d.establishedTerm(),
+                established,
+                learners,
+                d.marked());
+    }
+
+    static PeerMessage header(
+            ClusterModel cluster, ReplicationMachine machine, PeerMessage header) {
+        return cluster.bug() == PlantedBug.TELL_COMMIT_BEFORE_ESTABLISHED
+                        && header instanceof Entries e
+                        && !machine.isServing()
+                ? new Entries(
+                        e.term(),
+                        e.session(),
+                        e.prevTerm(),
+                        e.entryTerm(),
+                        e.base(),
+                        e.end(),
+                        e.end(),
+                        e.lowMark(),
+                        e.marked())
+                : header;
+    }
+
+    static PeerMessage ack(ClusterModel cluster, ReplicationMachine machine, PeerMessage message) {
+        return cluster.bug() == PlantedBug.END_PROVES_MARK
+                        && message instanceof PeerMessage.EntriesAck ack
+                        && machine.terms()
+                                .starts()
+                                .contains(new TermIndex.Start(ack.term(), ack.verifiedEnd(), true))
+                ? new PeerMessage.MarkAck(ack.term(), ack.session())
+                : message;
     }
 
     /** A report of the log as it is, of which the machine knows nothing. */

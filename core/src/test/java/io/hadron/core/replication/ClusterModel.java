@@ -33,6 +33,7 @@ final class ClusterModel {
     private final int syncs;
     private final int news;
     private final int cuts;
+    private final int writes;
     private final boolean[][] cut = new boolean[NODES + 1][NODES + 1];
 
     ClusterModel(long seed, PlantedBug bug) {
@@ -46,7 +47,11 @@ final class ClusterModel {
         syncs = 20 + random.nextInt(150);
         cuts = random.nextBoolean() ? random.nextInt(25) : 0;
         news = 1 + random.nextInt(10);
-        controller = new ControllerModel(random, NODES);
+        // Even seeds are mirrors. Half of them are promoted, and many of their terms stay empty.
+        long markedTerms =
+                seed % 2 != 0 ? 0 : seed % 4 == 0 ? Long.MAX_VALUE : 1 + random.nextInt(8);
+        writes = markedTerms == 0 ? 12 : random.nextInt(13);
+        controller = new ControllerModel(random, NODES, markedTerms);
         audit = new CommitAudit(controller, nodes);
         for (int i = 1; i <= NODES; i++) {
             nodes.add(new ReplicaNode(new NodeId(i), this));
@@ -143,12 +148,15 @@ final class ClusterModel {
             } else {
                 ordinary(random.nextInt(100));
             }
+            audit.establishedTermIsKept();
         }
     }
 
     private void ordinary(int dice) {
         if (dice < 12) {
-            any().propose();
+            if (dice < writes) {
+                any().propose();
+            }
         } else if (dice < 12 + news) {
             tell(any());
         } else if (dice < 30) {
@@ -298,6 +306,7 @@ final class ClusterModel {
             var machine = node(id).machine();
             if (machine.committedEnd() != end
                     || machine.endOffset() != end
+                    || machine.terms().lastTerm() != controller.term()
                     || controller.designation().learners().contains(id)
                     || machine.isRestless()) {
                 return false;

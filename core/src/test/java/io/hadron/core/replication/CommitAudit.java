@@ -56,8 +56,29 @@ final class CommitAudit {
         }
     }
 
+    /** After a power cut of all nodes, every possible recovery would find the established term. */
+    void establishedTermIsKept() {
+        long term = controller.establishedTerm();
+        int without = 0;
+        for (NodeId id : controller.witnesses()) {
+            without += nodes.get(id.value() - 1).disk().durable().terms.lastTerm() < term ? 1 : 0;
+        }
+        check(
+                term == 0 || without < controller.setOf(term).meeting(),
+                "%d replicas lack the established term %d",
+                without,
+                term);
+    }
+
     /** The node holds all that is committed below an end, unchanged. */
     void compare(ReplicaNode node, long end) {
+        for (TermIndex.Start start : node.log().terms.starts()) {
+            check(
+                    start.marked() == controller.isMarked(start.term()),
+                    "%s has the wrong kind of %s",
+                    node.id(),
+                    start);
+        }
         long low = node.log().lowMark();
         for (int i = indexAt(low); i < committed.size() && committed.get(i).base() < end; i++) {
             ReplicaDisk.DiskBatch expected = committed.get(i);

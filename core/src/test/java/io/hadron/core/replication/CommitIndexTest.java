@@ -13,8 +13,8 @@ class CommitIndexTest {
 
     @Test
     void oneReplicaIsItsOwnMajority() {
-        var commit = new CommitIndex(ReplicaSet.of(A), 4);
-        assertThat(commit.persisted(A, 4)).isTrue();
+        var commit = new CommitIndex(ReplicaSet.of(A), 4, false);
+        assertThat(commit.persisted(A, 4)).isFalse();
         assertThat(commit.majorityEnd()).isEqualTo(-1);
         assertThat(commit.persisted(A, 5)).isTrue();
         assertThat(commit.majorityEnd()).isEqualTo(5);
@@ -23,7 +23,7 @@ class CommitIndexTest {
 
     @Test
     void entriesOfOlderTermsCommitOnlyWithTheTermStart() {
-        var commit = new CommitIndex(ReplicaSet.of(A, B, C), 10);
+        var commit = new CommitIndex(ReplicaSet.of(A, B, C), 10, false);
         commit.persisted(A, 11);
         commit.persisted(B, 10);
         assertThat(commit.majorityEnd()).isEqualTo(-1);
@@ -34,7 +34,7 @@ class CommitIndexTest {
 
     @Test
     void oldReportsAndStrangersChangeNothing() {
-        var commit = new CommitIndex(ReplicaSet.of(A, B, C), 0);
+        var commit = new CommitIndex(ReplicaSet.of(A, B, C), 0, false);
         assertThat(commit.persisted(B, 8)).isTrue();
         assertThat(commit.persisted(B, 3)).isFalse();
         assertThat(commit.persisted(B, 8)).isFalse();

@@ -14,6 +14,7 @@ final class ControllerModel {
     private final Random random;
     private final int nodes;
     private final TreeMap<Long, ReplicaSet> sets = new TreeMap<>();
+    private final long markedTerms;
     private long term = 1;
     private NodeId leader;
     private ReplicaSet replicas;
@@ -21,7 +22,8 @@ final class ControllerModel {
     private ReplicaSet established = ReplicaSet.NONE;
     private final TreeSet<NodeId> learners = new TreeSet<>();
 
-    ControllerModel(Random random, int nodes) {
+    ControllerModel(Random random, int nodes, long markedTerms) {
+        this.markedTerms = markedTerms;
         this.random = random;
         this.nodes = nodes;
         replicas = ReplicaSet.of(new NodeId(1), new NodeId(2), new NodeId(3));
@@ -36,7 +38,17 @@ final class ControllerModel {
                 replicas,
                 establishedTerm,
                 established,
-                new ReplicaSet(List.copyOf(learners)));
+                new ReplicaSet(List.copyOf(learners)),
+                isMarked(term));
+    }
+
+    boolean isMarked(long ofTerm) {
+        return ofTerm <= markedTerms;
+    }
+
+    /** The members of the established set that count for the next recovery. */
+    List<NodeId> witnesses() {
+        return established.members().stream().filter(node -> !learners.contains(node)).toList();
     }
 
     long term() {

@@ -27,6 +27,12 @@ enum PlantedBug {
     LEADER_COUNTS_UNSYNCED,
     /** R5: the answer to a heartbeat counts as an acknowledgement. */
     HEARTBEAT_ADVANCES_MATCH,
+    /** R5: the mark of a term counts before it is on disk. */
+    MARK_NOT_DURABLE,
+    /** R5: an acknowledgement of all entries before a mark counts for the mark. */
+    END_PROVES_MARK,
+    /** R6: a cut becomes durable without the entries or the mark that replace the tail. */
+    CUT_ALONE,
     /** R6: a replica cuts its log at the commit it knows of. */
     TRUNCATE_BY_COMMIT,
     /** R7: a replica that has forgotten counts. */

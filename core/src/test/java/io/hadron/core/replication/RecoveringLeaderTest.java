@@ -118,10 +118,12 @@ class RecoveringLeaderTest {
     void copiesTheEndOfAMoreUpToDateLogAndCutsItsOwn() {
         var machine = collecting(ReplicaSet.NONE);
         assertThat(machine.step(report(C, 5, 2, terms(1, 0, 4, 7), 11)))
-                .containsExactly(new Truncate(6, OLD), send(C, new CopyRequest(5, 6, 11)));
+                .containsExactly(send(C, new CopyRequest(5, 6, 11)));
         assertThat(machine.step(says(C, new CopiedEntries(5, 1, 1, 6, 7))))
                 .containsExactly(
-                        new AppendEntries(1, 6, 7, null), send(C, new CopyRequest(5, 7, 11)));
+                        new Truncate(6, OLD),
+                        new AppendEntries(1, 6, 7, null),
+                        send(C, new CopyRequest(5, 7, 11)));
         assertThat(machine.step(says(C, new CopiedEntries(5, 1, 1, 6, 7)))).isEmpty();
         assertThat(machine.step(new Truncated(6))).isEmpty();
         assertThat(machine.step(says(C, new CopiedEntries(5, 1, 4, 7, 11))))
@@ -148,7 +150,7 @@ class RecoveringLeaderTest {
         assertThat(machine.step(report(B, 5, 1, OLD, 6)))
                 .as("any majority will do")
                 .first()
-                .isEqualTo(new AppendTermStart(5, 6, terms(1, 0, 5, 6)));
+                .isEqualTo(new AppendTermStart(5, 9, terms(1, 0, 3, 6, 5, 9)));
     }
 
     @Test

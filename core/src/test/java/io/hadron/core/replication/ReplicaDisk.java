@@ -94,7 +94,7 @@ final class ReplicaDisk {
         }
     }
 
-    private record Write(Consumer<Content> change, Runnable done) {}
+    private record Write(Consumer<Content> change, Runnable done, boolean joinsNext) {}
 
     private final Deque<Write> pending = new ArrayDeque<>();
     private Content durable = new Content();
@@ -110,15 +110,28 @@ final class ReplicaDisk {
 
     void write(Consumer<Content> change, Runnable done) {
         change.accept(live);
-        pending.add(new Write(change, done));
+        pending.add(new Write(change, done, false));
+    }
+
+    /** Lets the last write and the next one become durable together, or not at all. */
+    void joinNext() {
+        Write last = pending.removeLast();
+        pending.add(new Write(last.change, last.done, true));
+    }
+
+    private List<Write> persistOldest() {
+        var parts = new ArrayList<Write>();
+        do {
+            parts.add(pending.remove());
+            parts.getLast().change.accept(durable);
+        } while (parts.getLast().joinsNext);
+        return parts;
     }
 
     /** Makes the oldest writes durable. */
     void sync(int most) {
         for (int i = 0; i < most && !pending.isEmpty(); i++) {
-            Write write = pending.remove();
-            write.change.accept(durable);
-            write.done.run();
+            persistOldest().forEach(write -> write.done.run());
         }
     }
 
@@ -129,8 +142,8 @@ final class ReplicaDisk {
     /** Power is gone: some of the unsynced writes, the oldest, may have made it. */
     void powerCut(Random random) {
         int survive = random.nextInt(pending.size() + 1);
-        for (int i = 0; i < survive; i++) {
-            pending.remove().change.accept(durable);
+        for (int i = 0; i < survive && !pending.isEmpty(); i++) {
+            persistOldest();
         }
         pending.clear();
         live = durable.copy();

@@ -1,7 +1,6 @@
 package io.hadron.core.replication;
 
 import io.hadron.core.model.NodeId;
-import io.hadron.core.replication.PeerMessage.Entries;
 import io.hadron.core.replication.PeerMessage.EntriesAck;
 import io.hadron.core.replication.PeerMessage.FenceRequest;
 import io.hadron.core.replication.PeerMessage.Report;
@@ -162,7 +161,7 @@ final class ReplicaNode {
             }
         }
         payload = batches;
-        PeerMessage heard = message;
+        PeerMessage heard = BugPlanter.ack(cluster, machine, message);
         if (cluster.bug() == PlantedBug.KEEP_OWN_LOG
                 && message instanceof Report report
                 && machine.role() instanceof RecoveringLeader leader
@@ -207,7 +206,8 @@ final class ReplicaNode {
             case ReplicationEffect.Send e -> cluster.send(id, e.to(), e.message(), List.of());
             case ReplicationEffect.ReadEntries e -> read(e);
             case ReplicationEffect.SendEntries e ->
-                    cluster.send(id, e.to(), patched(e.header()), payload);
+                    cluster.send(
+                            id, e.to(), BugPlanter.header(cluster, machine, e.header()), payload);
             case ReplicationEffect.ReadState e -> readState(e);
             case ReplicationEffect.SendState e -> cluster.send(id, e.to(), e.header(), List.of());
             case ReplicationEffect.InstallState e -> install(e);
@@ -215,6 +215,13 @@ final class ReplicaNode {
                 var start =
                         new ReplicaDisk.DiskBatch(e.offset(), e.offset() + 1, e.term(), -e.term());
                 append(List.of(start), e.index());
+            }
+            case ReplicationEffect.MarkTerm e -> {
+                var durable = new ReplicationInput.MarkPersisted(e.term());
+                disk.write(content -> content.terms = e.index(), () -> step(durable));
+                if (cluster.bug() == PlantedBug.MARK_NOT_DURABLE) {
+                    step(durable);
+                }
             }
             case ReplicationEffect.Append e -> throw new IllegalStateException("" + e);
             case ReplicationEffect.AppendEntries e -> appendReceived(e);
@@ -226,6 +233,9 @@ final class ReplicaNode {
                             content.terms = e.index();
                         },
                         () -> step(new ReplicationInput.Truncated(e.newEnd())));
+                if (cluster.bug() != PlantedBug.CUT_ALONE) {
+                    disk.joinNext();
+                }
             }
             case ReplicationEffect.TrimTo e -> trim(e.lowMark());
             case ReplicationEffect.EstablishTerm e -> established(e.term());
@@ -250,22 +260,6 @@ final class ReplicaNode {
             case ReplicationEffect.ReplicaDamaged e -> cluster.damaged(e);
             case ReplicationEffect.StopServing e -> cluster.stopped(this, e);
         }
-    }
-
-    private PeerMessage patched(PeerMessage header) {
-        return cluster.bug() == PlantedBug.TELL_COMMIT_BEFORE_ESTABLISHED
-                        && header instanceof Entries e
-                        && !machine.isServing()
-                ? new Entries(
-                        e.term(),
-                        e.session(),
-                        e.prevTerm(),
-                        e.entryTerm(),
-                        e.base(),
-                        e.end(),
-                        e.end(),
-                        e.lowMark())
-                : header;
     }
 
     private void established(long term) {

@@ -153,6 +153,7 @@ final class Rehearsal {
                     ReplicationEffect.SendState _,
                     ReplicationEffect.InstallState _,
                     ReplicationEffect.Truncate _,
+                    ReplicationEffect.MarkTerm _,
                     ReplicationEffect.TrimTo _,
                     ReplicationEffect.RequestNewTerm _,
                     ReplicationEffect.StartServing _,

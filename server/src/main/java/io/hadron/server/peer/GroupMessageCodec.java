@@ -11,6 +11,7 @@ import io.hadron.core.replication.PeerMessage.CopyRequest;
 import io.hadron.core.replication.PeerMessage.Entries;
 import io.hadron.core.replication.PeerMessage.EntriesAck;
 import io.hadron.core.replication.PeerMessage.FenceRequest;
+import io.hadron.core.replication.PeerMessage.MarkAck;
 import io.hadron.core.replication.PeerMessage.Report;
 import io.hadron.core.replication.PeerMessage.StateOffer;
 import io.hadron.core.replication.PeerMessage.TermRefused;
@@ -44,6 +45,13 @@ final class GroupMessageCodec {
     private static final int COPIED_STATE = 10;
     private static final int CLEAN_QUERY = 11;
     private static final int CLEAN_REPORT = 12;
+    private static final int MARK_ACK = 13;
+
+    /**
+     * Added to the type if the message names a term that starts with a mark. Each term of an index
+     * then has a third number: 1 for a mark, 0 for a batch.
+     */
+    private static final int MARKED = 64;
 
     private GroupMessageCodec() {}
 
@@ -52,34 +60,46 @@ final class GroupMessageCodec {
         switch (message) {
             case FenceRequest(long term, long session) -> put(out, FENCE_REQUEST, term, session);
             case Report report -> {
-                put(out, REPORT, report.term(), report.session());
+                put(out, type(REPORT, report.terms().hasMarks()), report.term(), report.session());
                 write(out, report.terms());
                 put(out, report.lowMark(), report.endOffset(), report.committedEnd());
             }
             case TermRefused(long term, long refused) -> put(out, TERM_REFUSED, term, refused);
             case Entries e -> {
-                put(out, ENTRIES, e.term(), e.session(), e.prevTerm(), e.entryTerm());
+                put(
+                        out,
+                        type(ENTRIES, e.marked()),
+                        e.term(),
+                        e.session(),
+                        e.prevTerm(),
+                        e.entryTerm());
                 put(out, e.base(), e.end() - e.base(), e.committedEnd(), e.lowMark(), payloadBytes);
             }
             case EntriesAck(long term, long session, long verified) ->
                     put(out, ENTRIES_ACK, term, session, verified);
+            case MarkAck(long term, long session) -> put(out, MARK_ACK, term, session);
             case CommitNotice(long term, long committed, long lowMark) ->
                     put(out, COMMIT_NOTICE, term, committed, lowMark);
             case CopyRequest(long term, long from, long end) ->
                     put(out, COPY_REQUEST, term, from, end - from);
             case CopiedEntries e -> {
-                put(out, COPIED_ENTRIES, e.term(), e.prevTerm(), e.entryTerm());
+                put(out, type(COPIED_ENTRIES, e.marked()), e.term(), e.prevTerm(), e.entryTerm());
                 put(out, e.base(), e.end() - e.base(), payloadBytes);
             }
             case StateOffer offer -> {
-                put(out, STATE_OFFER, offer.term(), offer.session(), offer.base());
+                put(
+                        out,
+                        type(STATE_OFFER, offer.terms().hasMarks()),
+                        offer.term(),
+                        offer.session(),
+                        offer.base());
                 write(out, offer.terms());
                 put(out, offer.committedEnd(), payloadBytes);
             }
             case CleanQuery query -> write(out, CLEAN_QUERY, query);
             case CleanReport report -> write(out, CLEAN_REPORT, report);
             case CopiedState copy -> {
-                put(out, COPIED_STATE, copy.term(), copy.base());
+                put(out, type(COPIED_STATE, copy.terms().hasMarks()), copy.term(), copy.base());
                 write(out, copy.terms());
                 put(out, payloadBytes);
             }
@@ -91,6 +111,10 @@ final class GroupMessageCodec {
         put(out, type, message.term(), marks.clean(), marks.common(), marks.due(), marks.purge());
     }
 
+    private static int type(int plain, boolean marked) {
+        return marked ? plain + MARKED : plain;
+    }
+
     private static void put(ByteBuf out, long... values) {
         for (long value : values) {
             Varint.write(out, value);
@@ -99,6 +123,7 @@ final class GroupMessageCodec {
 
     private static void write(ByteBuf out, TermIndex terms) {
         List<TermIndex.Start> starts = terms.starts();
+        boolean marks = terms.hasMarks();
         int from = Math.max(0, starts.size() - MAX_TERMS);
         Varint.write(out, starts.size() - from);
         long term = 0;
@@ -106,6 +131,9 @@ final class GroupMessageCodec {
         for (int i = from; i < starts.size(); i++) {
             TermIndex.Start start = starts.get(i);
             put(out, start.term() - term, start.offset() - offset);
+            if (marks) {
+                Varint.write(out, start.marked() ? 1 : 0);
+            }
             term = start.term();
             offset = start.offset();
         }
@@ -141,26 +169,28 @@ final class GroupMessageCodec {
         long group = Varint.read(in);
         int type = (int) Math.min(Integer.MAX_VALUE, Varint.readPositive(in));
         long term = Varint.readPositive(in);
+        boolean marked = type > MARKED;
         try {
             return switch (type) {
                 case FENCE_REQUEST -> plain(group, new FenceRequest(term, Varint.readPositive(in)));
-                case REPORT ->
+                case REPORT, REPORT + MARKED ->
                         plain(
                                 group,
                                 new Report(
                                         term,
                                         Varint.readPositive(in),
-                                        readTerms(in),
+                                        readTerms(in, marked),
                                         Varint.readPositive(in),
                                         Varint.readPositive(in),
                                         Varint.readPositive(in)));
                 case TERM_REFUSED -> plain(group, new TermRefused(term, Varint.readPositive(in)));
-                case ENTRIES -> readEntries(in, group, term);
+                case ENTRIES, ENTRIES + MARKED -> readEntries(in, group, term, marked);
                 case ENTRIES_ACK ->
                         plain(
                                 group,
                                 new EntriesAck(
                                         term, Varint.readPositive(in), Varint.readPositive(in)));
+                case MARK_ACK -> plain(group, new MarkAck(term, Varint.readPositive(in)));
                 case COMMIT_NOTICE ->
                         plain(
                                 group,
@@ -170,9 +200,10 @@ final class GroupMessageCodec {
                     long from = Varint.readPositive(in);
                     yield plain(group, new CopyRequest(term, from, end(from, in)));
                 }
-                case COPIED_ENTRIES -> readCopied(in, group, term);
-                case STATE_OFFER -> readState(in, group, term);
-                case COPIED_STATE -> readCopiedState(in, group, term);
+                case COPIED_ENTRIES, COPIED_ENTRIES + MARKED -> readCopied(in, group, term, marked);
+                case STATE_OFFER, STATE_OFFER + MARKED -> readState(in, group, term, marked);
+                case COPIED_STATE, COPIED_STATE + MARKED ->
+                        readCopiedState(in, group, term, marked);
                 case CLEAN_QUERY -> plain(group, new CleanQuery(term, readMarks(in)));
                 case CLEAN_REPORT -> plain(group, new CleanReport(term, readMarks(in)));
                 default -> throw new FrameException("unknown message type " + type);
@@ -186,7 +217,7 @@ final class GroupMessageCodec {
         return new GroupMessage(group, message, 0);
     }
 
-    private static GroupMessage readEntries(ByteBuf in, long group, long term)
+    private static GroupMessage readEntries(ByteBuf in, long group, long term, boolean marked)
             throws FrameException {
         long session = Varint.readPositive(in);
         long prevTerm = Varint.readPositive(in);
@@ -197,33 +228,37 @@ final class GroupMessageCodec {
         long lowMark = Varint.readPositive(in);
         return new GroupMessage(
                 group,
-                new Entries(term, session, prevTerm, entryTerm, base, end, committed, lowMark),
+                new Entries(
+                        term, session, prevTerm, entryTerm, base, end, committed, lowMark, marked),
                 payload(in));
     }
 
-    private static GroupMessage readCopied(ByteBuf in, long group, long term)
+    private static GroupMessage readCopied(ByteBuf in, long group, long term, boolean marked)
             throws FrameException {
         long prevTerm = Varint.readPositive(in);
         long entryTerm = Varint.readPositive(in);
         long base = Varint.readPositive(in);
         long end = end(base, in);
         return new GroupMessage(
-                group, new CopiedEntries(term, prevTerm, entryTerm, base, end), payload(in));
+                group,
+                new CopiedEntries(term, prevTerm, entryTerm, base, end, marked),
+                payload(in));
     }
 
-    private static GroupMessage readState(ByteBuf in, long group, long term) throws FrameException {
+    private static GroupMessage readState(ByteBuf in, long group, long term, boolean marked)
+            throws FrameException {
         long session = Varint.readPositive(in);
         long base = Varint.readPositive(in);
-        TermIndex terms = readTerms(in);
+        TermIndex terms = readTerms(in, marked);
         long committed = Varint.readPositive(in);
         return new GroupMessage(
                 group, new StateOffer(term, session, base, terms, committed), payload(in));
     }
 
-    private static GroupMessage readCopiedState(ByteBuf in, long group, long term)
+    private static GroupMessage readCopiedState(ByteBuf in, long group, long term, boolean marked)
             throws FrameException {
         long base = Varint.readPositive(in);
-        TermIndex terms = readTerms(in);
+        TermIndex terms = readTerms(in, marked);
         return new GroupMessage(group, new CopiedState(term, base, terms), payload(in));
     }
 
@@ -251,7 +286,7 @@ final class GroupMessageCodec {
         return end;
     }
 
-    private static TermIndex readTerms(ByteBuf in) throws FrameException {
+    private static TermIndex readTerms(ByteBuf in, boolean marks) throws FrameException {
         long count = Varint.readPositive(in);
         // Each term takes at least two bytes, so a wrong count is found before memory is allocated
         // for it.
@@ -264,7 +299,7 @@ final class GroupMessageCodec {
         for (int i = 0; i < count; i++) {
             term += Varint.readPositive(in);
             offset += Varint.readPositive(in);
-            starts.add(new TermIndex.Start(term, offset));
+            starts.add(new TermIndex.Start(term, offset, marks && Varint.readPositive(in) != 0));
         }
         return new TermIndex(starts);
     }

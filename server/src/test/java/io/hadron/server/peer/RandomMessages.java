@@ -31,6 +31,7 @@ final class RandomMessages {
                     PeerMessage.Report _,
                     PeerMessage.TermRefused _,
                     PeerMessage.EntriesAck _,
+                    PeerMessage.MarkAck _,
                     PeerMessage.CommitNotice _,
                     PeerMessage.Cleaning _,
                     PeerMessage.CopyRequest _ ->
@@ -45,21 +46,32 @@ final class RandomMessages {
         long end = base + 1 + random.nextInt(1000);
         long entryTerm = 1L + random.nextInt(9);
         long prevTerm = random.nextInt((int) entryTerm + 1);
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(13)) {
             case 0 -> new PeerMessage.FenceRequest(term, session);
             case 1 ->
                     new PeerMessage.Report(term, session, terms(), base, end, random.nextLong(end));
             case 2 -> new PeerMessage.TermRefused(term, term - 1);
             case 3 ->
                     new PeerMessage.Entries(
-                            term, session, prevTerm, entryTerm, base, end, number(), number());
+                            term,
+                            session,
+                            prevTerm,
+                            entryTerm,
+                            base,
+                            end,
+                            number(),
+                            number(),
+                            random.nextBoolean());
             case 4 -> new PeerMessage.EntriesAck(term, session, end);
             case 5 -> new PeerMessage.CommitNotice(term, end, base);
             case 6 -> new PeerMessage.CopyRequest(term, base, end);
-            case 7 -> new PeerMessage.CopiedEntries(term, prevTerm, entryTerm, base, end);
+            case 7 ->
+                    new PeerMessage.CopiedEntries(
+                            term, prevTerm, entryTerm, base, end, random.nextBoolean());
             case 8 -> new PeerMessage.CopiedState(term, 1_000_000 + base, terms());
             case 9 -> new PeerMessage.CleanQuery(term, new Marks(end, base, number(), number()));
             case 10 -> new PeerMessage.CleanReport(term, new Marks(end, base, number(), number()));
+            case 11 -> new PeerMessage.MarkAck(term, session);
             default ->
                     new PeerMessage.StateOffer(
                             term, session, 1_000_000 + base, terms(), 1_000_000 + end);
@@ -74,7 +86,9 @@ final class RandomMessages {
         List<TermIndex.Start> starts = new ArrayList<>();
         int count = random.nextInt(9);
         for (int i = 0; i < count; i++) {
-            starts.add(new TermIndex.Start(i + 1, i * 1000L + random.nextInt(900)));
+            starts.add(
+                    new TermIndex.Start(
+                            i + 1, i * 1000L + random.nextInt(900), random.nextInt(4) == 0));
         }
         return new TermIndex(starts);
     }
