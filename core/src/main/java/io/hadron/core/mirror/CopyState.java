@@ -1,6 +1,7 @@
 package io.hadron.core.mirror;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The state of one partition of a mirror. The words are stable. */
 public enum CopyState {
@@ -18,5 +19,9 @@ public enum CopyState {
     /** Only an operator ends such a state. */
     public boolean isStop() {
         return this == SOURCE_GONE || this == DIVERGED || this == STALE;
+    }
+
+    public static boolean namesStop(String word) {
+        return Stream.of(values()).anyMatch(state -> state.isStop() && state.word().equals(word));
     }
 }

@@ -17,7 +17,6 @@ import io.hadron.operations.job.JobStatus;
 import io.hadron.operations.work.Documents;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Polls until an object or the cluster has reached a state, for at most the call's timeout. */
@@ -26,6 +25,7 @@ public final class Waiting {
 
     private final Call call;
     private final WantedState wanted;
+    private final CatchingUp catchingUp = new CatchingUp();
 
     public Waiting(Call call, WantedState wanted) {
         this.call = call;
@@ -55,6 +55,11 @@ public final class Waiting {
             throw OperationFailure.usage(
                     "only a connector can be running, and only a job done", "use --for ready");
         }
+        if (wanted == WantedState.CAUGHT_UP
+                && !what.startsWith("Stream/")
+                && !what.startsWith("Link/")) {
+            throw OperationFailure.usage("only a mirror or a link can catch up", "use --for ready");
+        }
         long start = System.nanoTime();
         Duration timeout = call.timeout();
         String last = "no node has answered yet";
@@ -79,7 +84,10 @@ public final class Waiting {
                                 + timeout.toSeconds()
                                 + " s: "
                                 + last,
-                        "wait longer with --timeout; hadron cluster status shows the nodes");
+                        "wait longer with --timeout; "
+                                + (wanted == WantedState.CAUGHT_UP
+                                        ? "hadron link status shows the partitions"
+                                        : "hadron cluster status shows the nodes"));
             }
             Thread.sleep(PAUSE_MS);
         }
@@ -100,7 +108,7 @@ public final class Waiting {
     }
 
     private String word() {
-        return wanted.name().toLowerCase(Locale.ROOT);
+        return wanted.toString();
     }
 
     private String missing(ClusterStatus status) {
@@ -122,6 +130,9 @@ public final class Waiting {
         }
         if (!exists) {
             return "it does not exist";
+        }
+        if (wanted == WantedState.CAUGHT_UP) {
+            return catchingUp.missing(call, ref);
         }
         if (wanted == WantedState.RUNNING) {
             return missingState(ConnectorOperations.describe(call, ref));

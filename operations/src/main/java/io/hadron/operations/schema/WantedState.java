@@ -1,5 +1,7 @@
 package io.hadron.operations.schema;
 
+import java.util.Locale;
+
 /** The state to wait for. */
 public enum WantedState {
     READY,
@@ -9,5 +11,13 @@ public enum WantedState {
     /** A connector has a worker, and no trouble. */
     RUNNING,
     /** A job has its result. */
-    DONE
+    DONE,
+    /** A mirror, or each mirror of a link, holds the records and the progress of its source. */
+    CAUGHT_UP;
+
+    /** Returns the word of the command line. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

@@ -32,14 +32,16 @@ final class ClusterAnswers {
 
     /**
      * Answers from this node's metadata. Asks the cluster controller first if a stream seems
-     * unknown.
+     * unknown, or if the request says so.
      *
      * @param listed chooses the streams for a request that names none
      */
     MetadataResponse sureMetadata(MetadataRequest request, Predicate<SchemaObject> listed)
             throws RequestFailure, InterruptedException {
         MetadataResponse known = metadata(metadata.get(), request, listed);
-        return known.getUnknownCount() == 0 ? known : metadata(fresh.fresh(), request, listed);
+        return known.getUnknownCount() == 0 && !request.getFresh()
+                ? known
+                : metadata(fresh.fresh(), request, listed);
     }
 
     MetadataView current() {

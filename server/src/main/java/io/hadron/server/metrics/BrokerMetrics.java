@@ -1,5 +1,6 @@
 package io.hadron.server.metrics;
 
+import io.hadron.proto.wire.MirrorStatus;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
@@ -32,6 +33,7 @@ public final class BrokerMetrics implements AutoCloseable {
     private final ReplicationCollector replication = new ReplicationCollector();
     private final PerStreamCollector byStream = new PerStreamCollector();
     private final PipelineCollector pipelines = new PipelineCollector();
+    private final MirrorCollector mirrors = new MirrorCollector();
     private final NetworkMeters network;
     private final StoreMeters store;
     private final StreamMeters streams;
@@ -45,6 +47,7 @@ public final class BrokerMetrics implements AutoCloseable {
         registry.getPrometheusRegistry().register(replication);
         registry.getPrometheusRegistry().register(byStream);
         registry.getPrometheusRegistry().register(pipelines);
+        registry.getPrometheusRegistry().register(mirrors);
         bindProcess();
     }
 
@@ -76,6 +79,11 @@ public final class BrokerMetrics implements AutoCloseable {
     /** Sets the source of the lag of consumer groups. Each scrape calls it on its own thread. */
     public void groupLag(Supplier<List<GroupLag>> source) {
         lag.source(source);
+    }
+
+    /** Sets the source of the state of mirrors. Each scrape calls it on its own thread. */
+    public void mirrors(Supplier<List<MirrorStatus>> source) {
+        mirrors.source = source;
     }
 
     /** Sets the sources of the state of replication. Each scrape calls them on its own thread. */

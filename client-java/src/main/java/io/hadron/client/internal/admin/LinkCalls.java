@@ -71,6 +71,11 @@ public final class LinkCalls {
         return ends;
     }
 
+    /** Returns the calls for a client that is connected to the source of a link. */
+    public SourceCalls asSource() {
+        return new SourceCalls(calls.lane());
+    }
+
     private LinkSourceResponse ask(String link, List<String> endsOf) {
         return calls.call(
                 Method.LINK_SOURCE,

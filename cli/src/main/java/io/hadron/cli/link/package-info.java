@@ -1,0 +1,5 @@
+/** {@code hadron link}. */
+@NullMarked
+package io.hadron.cli.link;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,135 @@
+package io.hadron.client.internal.admin;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.StreamMetadata;
+import io.hadron.client.internal.cluster.Calls;
+import io.hadron.client.internal.cluster.Lane;
+import io.hadron.client.internal.cluster.Starts;
+import io.hadron.client.internal.net.Connection;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.MetadataRequest;
+import io.hadron.proto.wire.MetadataResponse;
+import io.hadron.proto.wire.OffsetRequest;
+import io.hadron.proto.wire.OffsetResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The questions of a link to its source. Each makes one attempt. Thread-safe; nothing blocks. */
+public final class SourceCalls {
+    /** A node runs a limited number of requests at a time. */
+    private static final int STREAMS_AT_ONCE = 32;
+
+    private static final int ENDS_AT_ONCE = 256;
+
+    /** Streams by name. A stream that is in neither map does not exist. */
+    public record Streams(
+            String clusterId,
+            Map<String, StreamMetadata> found,
+            Map<String, HadronException> forbidden) {}
+
+    private final Lane lane;
+
+    SourceCalls(Lane lane) {
+        this.lane = lane;
+    }
+
+    /**
+     * Finds streams. A missing or forbidden one does not hide the others.
+     *
+     * @param fresh whether the node must ask its cluster controller first
+     */
+    public CompletableFuture<Streams> streams(List<String> names, boolean fresh) {
+        return CompletableFuture.supplyAsync(lane::anyNode, lane.loop())
+                .thenCompose(opening -> opening)
+                .thenComposeAsync(node -> streamsAt(node, names, fresh), lane.loop());
+    }
+
+    private CompletableFuture<Streams> streamsAt(
+            Connection node, List<String> names, boolean fresh) {
+        Streams all = new Streams(node.welcome().getClusterId(), new HashMap<>(), new HashMap<>());
+        return ask(node, names, fresh, all).thenApply(done -> all);
+    }
+
+    private CompletableFuture<Void> ask(
+            Connection node, List<String> names, boolean fresh, Streams all) {
+        MetadataRequest request =
+                MetadataRequest.newBuilder().addAllStreams(names).setFresh(fresh).build();
+        return Calls.send(
+                        node,
+                        Method.METADATA,
+                        request,
+                        MetadataResponse.parser(),
+                        lane.requestTimeout())
+                .thenAccept(answer -> {
+                    lane.learn(answer);
+                    for (StreamMetadata one : FromWire.metadata(answer)) {
+                        all.found().put(one.namespace() + "/" + one.name(), one);
+                    }
+                })
+                .exceptionallyCompose(failure -> {
+                    HadronException error = Calls.errorOf(failure);
+                    if (error.code() != ErrorCode.FORBIDDEN) {
+                        lane.shun(node);
+                        throw error;
+                    }
+                    if (names.size() == 1) {
+                        all.forbidden().put(names.get(0), error);
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    return inWaves(
+                            names, STREAMS_AT_ONCE, name -> ask(node, List.of(name), fresh, all));
+                });
+    }
+
+    /** Returns the committed ends by control group. A partition whose leader fails has none. */
+    public CompletableFuture<Map<Long, Long>> ends(
+            List<StreamMetadata.PartitionMetadata> partitions) {
+        Map<Long, Long> ends = new HashMap<>();
+        return inWaves(
+                        partitions,
+                        ENDS_AT_ONCE,
+                        at ->
+                                end(at).thenAccept(answer ->
+                                                ends.put(at.group(), answer.getCommittedEnd()))
+                                        .exceptionally(failure -> null))
+                .thenApply(done -> ends);
+    }
+
+    private CompletableFuture<OffsetResponse> end(StreamMetadata.PartitionMetadata at) {
+        OffsetRequest request =
+                OffsetRequest.newBuilder()
+                        .setGroup(at.group())
+                        .setStart(Starts.wire(StartAt.latest()))
+                        .build();
+        return lane.node(at.leader())
+                .thenCompose(node ->
+                        Calls.send(
+                                node,
+                                Method.OFFSET,
+                                request,
+                                OffsetResponse.parser(),
+                                lane.requestTimeout()));
+    }
+
+    private <T> CompletableFuture<Void> inWaves(
+            List<T> items, int size, Function<T, CompletableFuture<Void>> call) {
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (int from = 0; from < items.size(); from += size) {
+            List<T> wave = items.subList(from, Math.min(items.size(), from + size));
+            done =
+                    done.thenComposeAsync(
+                            before ->
+                                    CompletableFuture.allOf(
+                                            wave.stream()
+                                                    .map(call)
+                                                    .toArray(CompletableFuture<?>[]::new)),
+                            lane.loop());
+        }
+        return done;
+    }
+}

@@ -1,0 +1,58 @@
+package io.hadron.operations.schema;
+
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.client.internal.admin.LinkCalls.Probe;
+import io.hadron.client.internal.admin.MirrorRow;
+import io.hadron.core.mirror.CopyState;
+import io.hadron.operations.Call;
+import io.hadron.operations.Figures;
+import io.hadron.operations.OperationFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tells whether mirrors hold all that their sources had when the wait began. Later records do not
+ * count, or the wait for a busy source would never end.
+ */
+final class CatchingUp {
+    private final Map<String, Long> goals = new HashMap<>();
+
+    /**
+     * Returns what is still missing; empty = the stream, or each mirror of the link, has caught up.
+     */
+    String missing(Call call, ObjectRef ref) {
+        boolean ofLink = ref.kind().equals("Link");
+        String link = ofLink ? ref.name() : "";
+        List<String> streams = ofLink ? List.of() : List.of(ref.namespace() + "/" + ref.name());
+        LinkCalls links = LinkCalls.of(call.admin());
+        String records = missing(links.status(link, streams, Probe.SOURCE_NOW));
+        return records.isEmpty()
+                ? missing(links.status(link, streams, Probe.SOURCE_AND_PROGRESS))
+                : records;
+    }
+
+    String missing(List<MirrorRow> rows) {
+        String problem = rows.isEmpty() ? "it has no mirrors" : "";
+        long behind = 0;
+        for (MirrorRow row : rows) {
+            String name = row.stream() + "/" + row.partition();
+            String trouble = name + " is " + row.state() + ": " + row.problem();
+            if (CopyState.namesStop(row.state())) {
+                throw OperationFailure.failed(
+                        trouble,
+                        "the copy has stopped: promote the mirror with hadron link promote --accept-loss, or delete it and mirror the stream again");
+            }
+            if (row.lagRecords() < 0 || !row.problem().isEmpty()) {
+                problem = trouble;
+            } else {
+                behind +=
+                        Math.max(0, goals.computeIfAbsent(name, _ -> row.sourceEnd()) - row.end());
+            }
+        }
+        return problem.isEmpty() && behind > 0
+                ? Figures.count(behind) + " records are not copied yet"
+                : problem;
+    }
+}
