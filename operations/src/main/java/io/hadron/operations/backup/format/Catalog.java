@@ -224,7 +224,7 @@ public final class Catalog {
                 .toList();
     }
 
-    static void refuse(BadFile file) {
+    public static void refuse(BadFile file) {
         throw file;
     }
 }

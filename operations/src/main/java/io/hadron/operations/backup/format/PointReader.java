@@ -24,7 +24,7 @@ public final class PointReader {
     private static final int UNUSED = 0;
     private static final int WHOLE = 1;
 
-    /** Takes the whole batches of a piece, in the order of each partition's offsets. */
+    /** Takes the whole batches of a piece. */
     public interface Sink {
         void accept(PartitionKey partition, ByteBuffer batches);
     }
@@ -60,6 +60,7 @@ public final class PointReader {
      * @param chain the manifests from the full point to the wanted one
      * @param wholePacks whether to check the unneeded pieces too, except in packs whose records are
      *     all unneeded
+     * @param needed sees the needed batches, newest pack first
      * @param checked gets the bytes as they are checked
      * @throws BadFile if the streams cannot be restored
      */
@@ -68,6 +69,7 @@ public final class PointReader {
             List<Manifest> chain,
             List<SavedStream> streams,
             boolean wholePacks,
+            Sink needed,
             LongConsumer checked) {
         PointReader point = new PointReader(catalog);
         for (SavedStream stream : streams) {
@@ -84,7 +86,7 @@ public final class PointReader {
                     indexes.add(
                             PackReader.weight(pack),
                             () -> new PackReader(catalog, pack),
-                            reader -> point.check(reader, wholePacks, pieces, checked));
+                            reader -> point.check(reader, wholePacks, pieces, needed, checked));
                 }
             }
             indexes.finish();
@@ -99,7 +101,11 @@ public final class PointReader {
     }
 
     private void check(
-            PackReader reader, boolean wholePacks, ReadAhead reads, LongConsumer checked) {
+            PackReader reader,
+            boolean wholePacks,
+            ReadAhead reads,
+            Sink needed,
+            LongConsumer checked) {
         Step step = plan(reader);
         Map<Piece, Long> ends = ends(step, reader);
         if (!ends.isEmpty()) {
@@ -120,7 +126,10 @@ public final class PointReader {
                                 batches,
                                 need(piece).first,
                                 end,
-                                part -> bytes += part.remaining());
+                                part -> {
+                                    bytes += part.remaining();
+                                    needed.accept(piece.key(), part);
+                                });
                     }
                     checked.accept(batches.limit());
                 });
@@ -171,8 +180,8 @@ public final class PointReader {
     }
 
     /**
-     * Reads the batches, and checks them again. A partition's first batch may begin below the
-     * offset that is asked for, unless the batch is a gap.
+     * Reads each partition's batches in order, and checks them again. A partition's first batch may
+     * begin below the offset that is asked for, unless the batch is a gap.
      *
      * @param from the first wanted offset of a partition
      * @param skipped gets the bytes of the pieces below those offsets

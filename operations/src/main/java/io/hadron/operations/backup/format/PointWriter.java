@@ -129,7 +129,7 @@ public final class PointWriter implements AutoCloseable {
                                 contents.streams().stream()
                                         .filter(stream -> !stream.isOwned())
                                         .count(),
-                        packs.stream().map(ReadAhead::await).toList());
+                        packs.stream().map(StoreCalls::await).toList());
         Manifest manifest = ManifestCodec.decode(name, ByteBuffer.wrap(bytes));
         // A run that has taken the lock meanwhile has removed these packs.
         StoreCalls.run(store::lock);
@@ -178,7 +178,7 @@ public final class PointWriter implements AutoCloseable {
     /** One pack is synced while the next one fills. */
     private void finishPack() {
         if (!packs.isEmpty()) {
-            var _ = ReadAhead.await(packs.getLast());
+            var _ = StoreCalls.await(packs.getLast());
         }
         packs.add(syncing.submit(pack()::finish));
         pack = null;

@@ -1,10 +1,7 @@
 package io.hadron.operations.backup.format;
 
-import io.hadron.operations.FailureKind;
-import io.hadron.operations.OperationFailure;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -37,7 +34,7 @@ final class ReadAhead implements AutoCloseable {
         }
         Future<T> result = threads.submit(read::get);
         bytes += size;
-        reads.add(new Read(size, () -> then.accept(await(result))));
+        reads.add(new Read(size, () -> then.accept(StoreCalls.await(result))));
     }
 
     void finish() {
@@ -53,24 +50,6 @@ final class ReadAhead implements AutoCloseable {
             read.handOver().run();
         } catch (BadFile e) {
             onBadFile.accept(e);
-        }
-    }
-
-    /** Returns the result of a task, or throws its failure. */
-    static <T> T await(Future<T> result) {
-        try {
-            return result.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new OperationFailure(
-                    FailureKind.FAILED, "the command was interrupted", "run it again", e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(e);
         }
     }
 

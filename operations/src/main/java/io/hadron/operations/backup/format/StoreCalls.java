@@ -4,8 +4,10 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.store.BackupStore;
 import java.io.IOException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 
-/** Turns the failures of a store into the failures of a command. */
+/** Turns the failures of a store, or of a task, into the failures of a command. */
 public final class StoreCalls {
     /** A call to a store, with a result. */
     public interface Question<T> {
@@ -32,6 +34,24 @@ public final class StoreCalls {
             order.give();
         } catch (IOException e) {
             throw failure(e);
+        }
+    }
+
+    /** Returns the result of a task, or throws its failure. */
+    public static <T> T await(Future<T> result) {
+        try {
+            return result.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OperationFailure(
+                    FailureKind.FAILED, "the command was interrupted", "run it again", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(e);
         }
     }
 

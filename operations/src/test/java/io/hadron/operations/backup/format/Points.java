@@ -85,6 +85,11 @@ final class Points {
         Catalog catalog = Catalog.read(store);
         List<Manifest> chain = PointChoice.choose(catalog, time(point), _ -> {}).manifests();
         return PointReader.check(
-                catalog, chain, catalog.open(chain.getLast()).contents().streams(), true, _ -> {});
+                catalog,
+                chain,
+                catalog.open(chain.getLast()).contents().streams(),
+                true,
+                (_, _) -> {},
+                _ -> {});
     }
 }
