@@ -16,6 +16,7 @@ import io.hadron.core.model.QuotedText;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
@@ -92,6 +93,7 @@ public final class DdlRenderer {
             }
             case RoleInfo role -> document.put("spec", RoleFields.write(role.spec()));
             case IssuerInfo issuer -> document.put("spec", IssuerFields.write(issuer.spec()));
+            case LinkInfo link -> document.put("spec", MirrorFields.write(link.spec()));
             case StreamInfo stream -> document.put("spec", spec(stream.spec()));
             case GroupInfo group -> document.put("spec", spec(group.spec()));
             case PipelineInfo pipeline ->
@@ -160,6 +162,7 @@ public final class DdlRenderer {
             ids.put("maxIds", dedupe.maxIds());
             fields.put("dedupe", ids);
         }
+        MirrorFields.write(spec.mirror(), fields);
         return fields;
     }
 
@@ -168,6 +171,9 @@ public final class DdlRenderer {
 
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("stream", spec.stream().value());
+        if (spec.mirror()) {
+            fields.put("mirror", true);
+        }
         fields.put("ordering", spec.ordering().text());
         if (spec.ordering() == Ordering.KEY) {
             fields.put("onFailure", spec.onFailure().text());

@@ -3,6 +3,7 @@ package io.hadron.ddl;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
 import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
+import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
@@ -136,13 +137,15 @@ final class DocumentReader {
             return checkedName("name", name, metadata, Names::namespaceProblem)
                     .map(text -> new ObjectRef(kind, "", text));
         }
-        if (kind.isAccess()) {
+        if (kind.isClusterWide()) {
             if (metadata.has("namespace") && metadata.text("namespace").isPresent()) {
                 problems.add(
                         ProblemCode.UNKNOWN_FIELD,
                         metadata.placeOf("namespace"),
                         "metadata.namespace: the kind " + kind + " belongs to the whole cluster",
-                        "remove it; a role names its namespaces in spec.allow");
+                        kind == Kind.LINK
+                                ? "remove it"
+                                : "remove it; a role names its namespaces in spec.allow");
             }
             return checkedName("name", name, metadata, Names::objectProblem)
                     .map(text -> ObjectRef.of(kind, text));
@@ -224,7 +227,7 @@ final class DocumentReader {
             }
             case STREAM -> {
                 QualifiedName name = ref.qualified();
-                yield StreamFields.read(spec)
+                yield StreamFields.read(spec, name)
                         .map(wish -> new DesiredStream(name, labels, wish, origin));
             }
             case GROUP -> {
@@ -239,6 +242,9 @@ final class DocumentReader {
                                             ref.qualified(), labels, pipeline, origin));
             case ROLE ->
                     Optional.of(new DesiredRole(ref.name(), labels, RoleFields.read(spec), origin));
+            case LINK ->
+                    MirrorFields.readLink(spec)
+                            .map(link -> new DesiredLink(ref.name(), labels, link, origin));
             case ISSUER ->
                     IssuerFields.read(spec)
                             .map(issuer -> new DesiredIssuer(ref.name(), labels, issuer, origin));

@@ -45,6 +45,7 @@ final class GroupFields {
         StartPosition start =
                 spec.parsed("start", StartPosition::parse).orElse(new StartPosition.First());
         OpenTransactions open = openTransactions(spec);
+        boolean mirror = spec.flag("mirror").orElse(false);
         return stream.flatMap(name ->
                 spec.valid(
                         "deadLetter",
@@ -56,7 +57,8 @@ final class GroupFields {
                                         deadLetter.orElse(null),
                                         start,
                                         open,
-                                        onFailure)));
+                                        onFailure,
+                                        mirror)));
     }
 
     private static OnFailure onFailure(FieldReader spec, Ordering ordering) {

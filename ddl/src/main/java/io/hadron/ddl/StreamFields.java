@@ -3,6 +3,7 @@ package io.hadron.ddl;
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
@@ -27,7 +28,7 @@ final class StreamFields {
      * Returns the spec, or an empty result if a value is invalid. The problem is then reported to
      * the reader.
      */
-    static Optional<StreamWish> read(FieldReader spec) {
+    static Optional<StreamWish> read(FieldReader spec, QualifiedName name) {
         StreamType type = spec.word("type", StreamType::of, TYPES).orElse(StreamType.STANDARD);
         Dedupe dedupe = dedupe(spec, type);
         Optional<Integer> partitions = spec.integer("partitions", 1, StreamSpec.MAX_PARTITIONS);
@@ -46,7 +47,8 @@ final class StreamFields {
                         replicas.orElse(null),
                         retention,
                         maxRecordSize,
-                        dedupe));
+                        dedupe,
+                        MirrorFields.readMirror(spec, name)));
     }
 
     private static @Nullable Dedupe dedupe(FieldReader spec, StreamType type) {

@@ -36,7 +36,7 @@ final class WorkFields {
             case JOB -> read.job();
             case ACCOUNT -> read.account();
             case PLUGIN -> read.plugin();
-            case NAMESPACE, STREAM, GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER ->
+            case NAMESPACE, STREAM, GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER, LINK ->
                     throw new IllegalArgumentException("not a kind of workers: " + kind);
         }
         return new WorkSpec(kind, read.texts);

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface MetadataCommand
         permits AccessCommand,
+                MirrorCommand,
                 MetadataCommand.RegisterNode,
                 MetadataCommand.NodeStarted,
                 MetadataCommand.NodesLost,

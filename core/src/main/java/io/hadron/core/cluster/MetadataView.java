@@ -15,6 +15,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -85,6 +86,10 @@ public interface MetadataView {
 
     /** All connectors, jobs, accounts and plugins, by kind and name. */
     Collection<WorkInfo> work();
+
+    @Nullable LinkInfo link(String name);
+
+    Collection<LinkInfo> links();
 
     /** Roles, issuers, credentials, and the security modes of the nodes. */
     AccessView access();

@@ -27,7 +27,13 @@ public record AuditRecord(long version, long timeMs, Action action, String text,
         RESUMED_WITHOUT_UNSYNCED,
 
         /** The feature level was raised: nodes with older builds cannot join any more. */
-        FEATURE_LEVEL_RAISED
+        FEATURE_LEVEL_RAISED,
+        /** Mirrors stopped, or missed records that their sources had deleted. */
+        MIRROR_INCOMPLETE,
+        /** Complete mirrors became ordinary streams. */
+        PROMOTION,
+        /** Mirrors became ordinary streams, although records or progress may be missing. */
+        FORCED_PROMOTION
     }
 
     public AuditRecord {

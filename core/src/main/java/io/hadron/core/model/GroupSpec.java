@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     null = none
  * @param start position at which a new group begins; ignored for an existing group
  * @param onFailure only used with ordering by key
+ * @param mirror whether the group follows the progress of its namesake at the mirror's source
  */
 public record GroupSpec(
         ObjectName stream,
@@ -21,13 +22,26 @@ public record GroupSpec(
         @Nullable ObjectName deadLetter,
         StartPosition start,
         OpenTransactions openTransactions,
-        OnFailure onFailure) {
+        OnFailure onFailure,
+        boolean mirror) {
     public GroupSpec {
         if (stream.equals(deadLetter)) {
             throw new IllegalArgumentException(
                     "deadLetter names the group's own stream: the group would consume its own dead"
                             + " letters without end");
         }
+    }
+
+    /** A local group. */
+    public GroupSpec(
+            ObjectName stream,
+            Ordering ordering,
+            DeliveryPolicy delivery,
+            @Nullable ObjectName deadLetter,
+            StartPosition start,
+            OpenTransactions openTransactions,
+            OnFailure onFailure) {
+        this(stream, ordering, delivery, deadLetter, start, openTransactions, onFailure, false);
     }
 
     /** A group with the default for {@code onFailure}. */
@@ -50,6 +64,33 @@ public record GroupSpec(
                 null,
                 new StartPosition.First(),
                 OpenTransactions.SKIP);
+    }
+
+    public GroupSpec withMirror(boolean follows) {
+        return new GroupSpec(
+                stream,
+                ordering,
+                delivery,
+                deadLetter,
+                start,
+                openTransactions,
+                onFailure,
+                follows);
+    }
+
+    /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
+    @Override
+    public String toString() {
+        return "GroupSpec[stream=%s, ordering=%s, delivery=%s, deadLetter=%s, start=%s, openTransactions=%s, onFailure=%s"
+                        .formatted(
+                                stream,
+                                ordering,
+                                delivery,
+                                deadLetter,
+                                start,
+                                openTransactions,
+                                onFailure)
+                + (mirror ? ", mirror]" : "]");
     }
 
     /**

@@ -17,7 +17,8 @@ public enum Kind {
     CONNECTOR("Connector", true),
     JOB("Job", true),
     ACCOUNT("Account", true),
-    PLUGIN("Plugin", true);
+    PLUGIN("Plugin", true),
+    LINK("Link", true);
 
     private final String text;
     private final boolean available;
@@ -51,8 +52,13 @@ public enum Kind {
     public boolean isAccess() {
         return switch (this) {
             case USER, TOKEN, ROLE, ISSUER -> true;
-            case NAMESPACE, STREAM, GROUP, PIPELINE, CONNECTOR, JOB, ACCOUNT, PLUGIN -> false;
+            case NAMESPACE, STREAM, GROUP, PIPELINE, CONNECTOR, JOB, ACCOUNT, PLUGIN, LINK -> false;
         };
+    }
+
+    /** Returns true for the kinds that have nothing to do with a namespace. */
+    public boolean isClusterWide() {
+        return isAccess() || this == LINK;
     }
 
     /** Returns true for the kinds that workers read. They share {@link WorkSpec}. */
@@ -62,7 +68,7 @@ public enum Kind {
 
     /** Returns true if objects of this kind lie inside a namespace. */
     public boolean inNamespace() {
-        return this != NAMESPACE && !isAccess();
+        return this != NAMESPACE && !isClusterWide();
     }
 
     @Override

@@ -34,4 +34,9 @@ public record ObjectMeta(
     public ObjectMeta managedBy(@Nullable Managed newManaged) {
         return new ObjectMeta(id, revision, labels, newManaged, createdMs, changedMs);
     }
+
+    /** The cluster itself has changed the object. Labels and deployment stay. */
+    public ObjectMeta revised(long timeMs) {
+        return changed(labels, managed, timeMs);
+    }
 }

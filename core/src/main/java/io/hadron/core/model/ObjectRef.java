@@ -19,7 +19,7 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
                 throw new IllegalArgumentException("a namespace cannot be inside a namespace");
             }
             name = new NamespaceName(name).value();
-        } else if (kind.isAccess()) {
+        } else if (kind.isClusterWide()) {
             if (!namespace.isEmpty()) {
                 throw new IllegalArgumentException("the kind " + kind + " has no namespace");
             }
@@ -69,7 +69,7 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
         if (parts.length != (kind.inNamespace() ? 3 : 2)) {
             throw new IllegalArgumentException(
                     "expected "
-                            + (kind.isAccess() ? kind : "KIND/NAMESPACE/NAME or Namespace")
+                            + (kind.isClusterWide() ? kind : "KIND/NAMESPACE/NAME or Namespace")
                             + "/NAME, found "
                             + Names.quoted(text));
         }
@@ -83,7 +83,7 @@ public record ObjectRef(Kind kind, String namespace, String name) implements Com
 
     /**
      * Returns the namespace of this object, or the object's own name if it is a Namespace. Not
-     * valid for {@linkplain Kind#isAccess kinds of access}.
+     * valid for {@linkplain Kind#isClusterWide kinds of the whole cluster}.
      */
     public NamespaceName namespaceName() {
         return new NamespaceName(kind == Kind.NAMESPACE ? name : namespace);

@@ -1,10 +1,10 @@
 package io.hadron.core.model;
 
 /** Checks numbers and gives all out-of-range errors the same wording. */
-final class Range {
+public final class Range {
     private Range() {}
 
-    static void check(String what, long value, long min, long max) {
+    public static void check(String what, long value, long min, long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
                     what + " " + value + ": must be " + min + " to " + max);

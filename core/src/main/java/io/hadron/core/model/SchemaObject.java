@@ -30,8 +30,26 @@ public sealed interface SchemaObject {
     }
 
     /** A stream. Its partitions are the control groups of kind SPC that refer to its id. */
-    record StreamInfo(ObjectMeta meta, QualifiedName name, StreamSpec spec)
+    record StreamInfo(ObjectMeta meta, QualifiedName name, StreamSpec spec, MirrorState copy)
             implements SchemaObject {
+        public StreamInfo(ObjectMeta meta, QualifiedName name, StreamSpec spec) {
+            this(meta, name, spec, MirrorState.NONE);
+        }
+
+        public StreamInfo withCopy(MirrorState next) {
+            return new StreamInfo(meta, name, spec, next);
+        }
+
+        /** Returns the stream after a change. A mirror with another source loses its pin. */
+        public StreamInfo changed(ObjectMeta nextMeta, StreamSpec next) {
+            boolean moves =
+                    spec.mirror() instanceof MirrorSpec.Linked from
+                            && next.mirror() instanceof MirrorSpec.Linked to
+                            && !(from.link().equals(to.link())
+                                    && from.stream().equals(to.stream()));
+            return new StreamInfo(nextMeta, name, next, moves ? copy.withOtherSource() : copy);
+        }
+
         @Override
         public ObjectRef ref() {
             return ObjectRef.stream(name);
@@ -89,6 +107,13 @@ public sealed interface SchemaObject {
         @Override
         public ObjectRef ref() {
             return ObjectRef.of(Kind.ISSUER, name);
+        }
+    }
+
+    record LinkInfo(ObjectMeta meta, String name, LinkSpec spec) implements SchemaObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.LINK, name);
         }
     }
 }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas copies of each partition, 1 to 7
  * @param maxRecordSize maximum size of a record (key, value and headers), up to 100 MiB
  * @param dedupe null unless the type is OutTable
+ * @param mirror null unless the stream is a read-only copy
  */
 public record StreamSpec(
         StreamType type,
@@ -16,7 +17,8 @@ public record StreamSpec(
         int replicas,
         Retention retention,
         DataSize maxRecordSize,
-        @Nullable Dedupe dedupe) {
+        @Nullable Dedupe dedupe,
+        @Nullable MirrorSpec mirror) {
     public static final int MAX_PARTITIONS = 10_000;
     public static final int MAX_REPLICAS = 7;
     public static final DataSize DEFAULT_MAX_RECORD_SIZE = DataSize.ofMib(1);
@@ -26,6 +28,17 @@ public record StreamSpec(
         Range.check("partitions", partitions, 1, MAX_PARTITIONS);
         Range.check("replicas", replicas, 1, MAX_REPLICAS);
         Range.check("maxRecordSize", maxRecordSize.bytes(), 1, LARGEST_RECORD_SIZE.bytes());
+    }
+
+    /** A stream that is no mirror. */
+    public StreamSpec(
+            StreamType type,
+            int partitions,
+            int replicas,
+            Retention retention,
+            DataSize maxRecordSize,
+            @Nullable Dedupe dedupe) {
+        this(type, partitions, replicas, retention, maxRecordSize, dedupe, null);
     }
 
     /** A stream whose type has the default settings. */
@@ -51,10 +64,27 @@ public record StreamSpec(
     }
 
     public StreamSpec withPartitions(int count) {
-        return new StreamSpec(type, count, replicas, retention, maxRecordSize, dedupe);
+        return new StreamSpec(type, count, replicas, retention, maxRecordSize, dedupe, mirror);
     }
 
     public StreamSpec withReplicas(int count) {
-        return new StreamSpec(type, partitions, count, retention, maxRecordSize, dedupe);
+        return new StreamSpec(type, partitions, count, retention, maxRecordSize, dedupe, mirror);
+    }
+
+    public StreamSpec withMaxRecordSize(DataSize size) {
+        return new StreamSpec(type, partitions, replicas, retention, size, dedupe, mirror);
+    }
+
+    public StreamSpec withMirror(@Nullable MirrorSpec origin) {
+        return new StreamSpec(type, partitions, replicas, retention, maxRecordSize, dedupe, origin);
+    }
+
+    public boolean isMirror() {
+        return mirror != null;
+    }
+
+    /** Returns true for a mirror that copies over this link. */
+    public boolean usesLink(String name) {
+        return mirror instanceof MirrorSpec.Linked linked && linked.link().equals(name);
     }
 }

@@ -22,10 +22,12 @@ import io.hadron.core.cluster.MetadataCommand.SetLearners;
 import io.hadron.core.cluster.MetadataCommand.SetNodeMode;
 import io.hadron.core.cluster.MetadataCommand.SetNodeProperties;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
+import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
 import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
+import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
@@ -90,6 +92,8 @@ public final class CommandCodec {
             case AccessCommand access -> out.setAccess(AccessCommandCodec.encode(access));
             case MetadataCommand.ConfigureKafkaGroup(var changes) ->
                     out.setConfigureKafkaGroup(ValueCodec.encode(changes));
+            case MirrorCommand.Report report -> out.setMirrorReport(MirrorCodec.encode(report));
+            case MirrorCommand.Promote promote -> out.setPromote(MirrorCodec.encode(promote));
             case RaiseLevel raise -> out.setRaiseLevel(encode(raise));
             case ApplyChangeSet apply -> out.setApply(encode(apply));
             case ReportEstablished report -> out.setReportEstablished(encode(report));
@@ -150,6 +154,8 @@ public final class CommandCodec {
             case CONFIGURE_KAFKA_GROUP ->
                     new MetadataCommand.ConfigureKafkaGroup(
                             ValueCodec.decode(command.getConfigureKafkaGroup()));
+            case MIRROR_REPORT -> MirrorCodec.decode(command.getMirrorReport());
+            case PROMOTE -> MirrorCodec.decode(command.getPromote());
             case RAISE_LEVEL -> decode(command.getRaiseLevel());
             case APPLY -> decode(command.getApply());
             case REPORT_ESTABLISHED -> decode(command.getReportEstablished());
@@ -262,6 +268,7 @@ public final class CommandCodec {
             case DesiredWork work -> out.setWork(ValueCodec.encode(work.spec()));
             case DesiredRole role -> out.setRole(AccessSpecCodec.encode(role.spec()));
             case DesiredIssuer issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
+            case DesiredLink link -> out.setLink(MirrorCodec.encode(link.spec()));
             case DesiredStream stream -> out.setStream(SpecCodec.encode(stream.wish()));
             case DesiredObject.DesiredPipeline pipeline ->
                     out.setPipeline(SpecCodec.encode(pipeline.spec()));
@@ -306,6 +313,9 @@ public final class CommandCodec {
             case ISSUER ->
                     new DesiredIssuer(
                             ref.name(), labels, AccessSpecCodec.decode(object.getIssuer()), origin);
+            case LINK ->
+                    new DesiredLink(
+                            ref.name(), labels, MirrorCodec.decode(object.getLink()), origin);
             case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
         };
     }

@@ -129,6 +129,9 @@ public final class EntryCodec {
                             case RESUMED_WITHOUT_UNSYNCED ->
                                     CrcAuditAction.CRC_RESUMED_WITHOUT_UNSYNCED;
                             case FEATURE_LEVEL_RAISED -> CrcAuditAction.CRC_FEATURE_LEVEL_RAISED;
+                            case MIRROR_INCOMPLETE -> CrcAuditAction.CRC_MIRROR_INCOMPLETE;
+                            case PROMOTION -> CrcAuditAction.CRC_PROMOTION;
+                            case FORCED_PROMOTION -> CrcAuditAction.CRC_FORCED_PROMOTION;
                         })
                 .setText(done.text())
                 .setReason(done.reason())
@@ -143,6 +146,9 @@ public final class EntryCodec {
                     case CRC_RESUMED_WITHOUT_UNSYNCED ->
                             AuditRecord.Action.RESUMED_WITHOUT_UNSYNCED;
                     case CRC_FEATURE_LEVEL_RAISED -> AuditRecord.Action.FEATURE_LEVEL_RAISED;
+                    case CRC_MIRROR_INCOMPLETE -> AuditRecord.Action.MIRROR_INCOMPLETE;
+                    case CRC_PROMOTION -> AuditRecord.Action.PROMOTION;
+                    case CRC_FORCED_PROMOTION -> AuditRecord.Action.FORCED_PROMOTION;
                     case CRC_AUDIT_MISSING, UNRECOGNIZED ->
                             throw ValueCodec.unknown("action", done);
                 };

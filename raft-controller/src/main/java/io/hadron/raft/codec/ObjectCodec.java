@@ -2,12 +2,14 @@ package io.hadron.raft.codec;
 
 import io.hadron.core.cluster.document.DesiredObject.StreamWish;
 import io.hadron.core.model.Managed;
+import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
@@ -44,7 +46,13 @@ final class ObjectCodec {
             case WorkInfo work -> out.setWork(ValueCodec.encode(work.spec()));
             case RoleInfo role -> out.setRole(AccessSpecCodec.encode(role.spec()));
             case IssuerInfo issuer -> out.setIssuer(AccessSpecCodec.encode(issuer.spec()));
-            case StreamInfo stream -> out.setStream(SpecCodec.encode(StreamWish.of(stream.spec())));
+            case StreamInfo stream -> {
+                out.setStream(SpecCodec.encode(StreamWish.of(stream.spec())));
+                if (!stream.copy().equals(MirrorState.NONE)) {
+                    out.setCopy(MirrorCodec.encode(stream.copy()));
+                }
+            }
+            case LinkInfo link -> out.setLink(MirrorCodec.encode(link.spec()));
             case GroupInfo group ->
                     out.setGroup(SpecCodec.encode(group.spec()))
                             .setStreamId(group.streamId().value());
@@ -71,7 +79,14 @@ final class ObjectCodec {
                             meta,
                             ref.namespaceName(),
                             object.hasMaxPartitions() ? object.getMaxPartitions() : null);
-            case STREAM -> new StreamInfo(meta, ref.qualified(), streamSpec(object));
+            case STREAM ->
+                    new StreamInfo(
+                            meta,
+                            ref.qualified(),
+                            streamSpec(object),
+                            object.hasCopy()
+                                    ? MirrorCodec.decode(object.getCopy())
+                                    : MirrorState.NONE);
             case GROUP ->
                     new GroupInfo(
                             meta,
@@ -90,6 +105,7 @@ final class ObjectCodec {
             case ROLE -> new RoleInfo(meta, ref.name(), AccessSpecCodec.decode(object.getRole()));
             case ISSUER ->
                     new IssuerInfo(meta, ref.name(), AccessSpecCodec.decode(object.getIssuer()));
+            case LINK -> new LinkInfo(meta, ref.name(), MirrorCodec.decode(object.getLink()));
             case USER, TOKEN -> throw ValueCodec.unknown("kind", ref);
         };
     }

@@ -8,6 +8,7 @@ import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
@@ -65,6 +66,9 @@ final class SpecCodec {
         if (within != null) {
             out.setCompaction(out.getCompaction().toBuilder().setWithinMs(within.toMillis()));
         }
+        if (wish.mirror() instanceof MirrorSpec origin) {
+            out.setMirror(MirrorCodec.encode(origin));
+        }
         Dedupe dedupe = wish.dedupe();
         if (dedupe != null) {
             out.setDedupe(
@@ -105,7 +109,8 @@ final class SpecCodec {
                 spec.hasReplicas() ? spec.getReplicas() : null,
                 retention,
                 new DataSize(spec.getMaxRecordBytes()),
-                spec.hasDedupe() ? dedupe(spec.getDedupe()) : null);
+                spec.hasDedupe() ? dedupe(spec.getDedupe()) : null,
+                spec.hasMirror() ? MirrorCodec.decode(spec.getMirror()) : null);
     }
 
     private static Dedupe dedupe(CrcDedupe stored) {
@@ -120,6 +125,7 @@ final class SpecCodec {
         CrcGroupSpec.Builder out =
                 CrcGroupSpec.newBuilder()
                         .setStream(spec.stream().value())
+                        .setMirror(spec.mirror())
                         .setOrdering(
                                 switch (spec.ordering()) {
                                     case NONE -> CrcOrdering.CRC_ORDERING_NONE;
@@ -191,7 +197,8 @@ final class SpecCodec {
                 deadLetter,
                 start,
                 open,
-                onFailure(spec));
+                onFailure(spec),
+                spec.getMirror());
     }
 
     private static OnFailure onFailure(CrcGroupSpec spec) {

@@ -48,6 +48,7 @@ final class ValueCodec {
                     case PIPELINE -> CrcKind.CRC_PIPELINE;
                     case ROLE -> CrcKind.CRC_ROLE;
                     case ISSUER -> CrcKind.CRC_ISSUER;
+                    case LINK -> CrcKind.CRC_LINK;
                     case USER -> CrcKind.CRC_USER;
                     case TOKEN -> CrcKind.CRC_TOKEN;
                     case CONNECTOR -> CrcKind.CRC_CONNECTOR;
@@ -71,6 +72,7 @@ final class ValueCodec {
                     case CRC_PIPELINE -> Kind.PIPELINE;
                     case CRC_ROLE -> Kind.ROLE;
                     case CRC_ISSUER -> Kind.ISSUER;
+                    case CRC_LINK -> Kind.LINK;
                     case CRC_USER -> Kind.USER;
                     case CRC_TOKEN -> Kind.TOKEN;
                     case CRC_CONNECTOR -> Kind.CONNECTOR;

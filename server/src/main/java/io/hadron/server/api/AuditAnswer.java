@@ -38,8 +38,13 @@ final class AuditAnswer {
 
     private static String by(AuditRecord.Action action) {
         return switch (action) {
-            case FORCED_RECOVERY, NODE_REMOVED_WITH_LOSS, FEATURE_LEVEL_RAISED -> "operator";
-            case RESUMED_WITHOUT_UNSYNCED -> "node";
+            case FORCED_RECOVERY,
+                    NODE_REMOVED_WITH_LOSS,
+                    FEATURE_LEVEL_RAISED,
+                    PROMOTION,
+                    FORCED_PROMOTION ->
+                    "operator";
+            case RESUMED_WITHOUT_UNSYNCED, MIRROR_INCOMPLETE -> "node";
         };
     }
 }

@@ -119,7 +119,8 @@ record Backlogs(
                     SchemaObject.NamespaceInfo _,
                     SchemaObject.RoleInfo _,
                     SchemaObject.WorkInfo _,
-                    SchemaObject.IssuerInfo _ ->
+                    SchemaObject.IssuerInfo _,
+                    SchemaObject.LinkInfo _ ->
                     object.id();
         };
     }

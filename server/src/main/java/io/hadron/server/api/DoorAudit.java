@@ -156,7 +156,7 @@ final class DoorAudit {
     private static boolean concernsSecurity(Change change) {
         return Kind.of(change.getObject().getKind())
                         .filter(kind ->
-                                kind.isAccess() || kind == Kind.PLUGIN || kind == Kind.ACCOUNT)
+                                kind.isClusterWide() || kind == Kind.PLUGIN || kind == Kind.ACCOUNT)
                         .isPresent()
                 || change.getObject().getNamespace().equals(NamespaceName.SYSTEM.value());
     }

@@ -238,6 +238,7 @@ final class SchemaAnswers {
         if (!request.getKind().isEmpty()) {
             all.addAll(view.access().roles());
             all.addAll(view.access().issuers());
+            all.addAll(view.links());
         }
         for (SchemaObject object : all) {
             ObjectRef ref = object.ref();
@@ -249,7 +250,7 @@ final class SchemaAnswers {
             if (!hidden
                     && (request.getKind().isEmpty() || kinds.contains(ref.kind().text()))
                     && guard.shows(object)
-                    && (ref.kind().isAccess() || matches(request.getNamespace(), namespace))
+                    && (ref.kind().isClusterWide() || matches(request.getNamespace(), namespace))
                     && matches(request.getName(), ref.name())) {
                 response.addObjects(info(object));
             }
@@ -280,6 +281,7 @@ final class SchemaAnswers {
             case SchemaObject.NamespaceInfo _,
                     SchemaObject.RoleInfo _,
                     SchemaObject.IssuerInfo _,
+                    SchemaObject.LinkInfo _,
                     SchemaObject.WorkInfo _,
                     SchemaObject.PipelineInfo _ -> {}
             case SchemaObject.StreamInfo stream -> response.addAllPartitions(partitions.of(stream));

@@ -46,7 +46,7 @@ final class SchemaRequests {
         List<ObjectRef> refs = new ArrayList<>();
         for (io.hadron.proto.wire.ObjectRef object : request.getObjectsList()) {
             refs.add(ref(object));
-            if (!refs.getLast().kind().isAccess() && refs.getLast().kind() != Kind.GROUP) {
+            if (!refs.getLast().kind().isClusterWide() && refs.getLast().kind() != Kind.GROUP) {
                 requireOwn(refs.getLast().namespaceName());
             }
         }

@@ -77,7 +77,10 @@ public final class ServingWatch {
             case null -> true;
             case SchemaObject.WorkInfo work ->
                     OwnedObjects.refs(work).stream().allMatch(this::serves);
-            case SchemaObject.NamespaceInfo _, SchemaObject.RoleInfo _, SchemaObject.IssuerInfo _ ->
+            case SchemaObject.NamespaceInfo _,
+                    SchemaObject.RoleInfo _,
+                    SchemaObject.IssuerInfo _,
+                    SchemaObject.LinkInfo _ ->
                     true;
             case SchemaObject.StreamInfo stream ->
                     established(view, ControlGroupKind.SPC, stream.id());

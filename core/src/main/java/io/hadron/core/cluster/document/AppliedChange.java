@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.document;
 
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.SchemaObject;
 
 /**
  * One object of an applied change set.
@@ -16,5 +17,10 @@ public record AppliedChange(ObjectRef ref, ChangeAction action, long id, long re
         REPLACE,
         DELETE,
         NONE
+    }
+
+    public static AppliedChange changed(SchemaObject object) {
+        return new AppliedChange(
+                object.ref(), ChangeAction.CHANGE, object.id().value(), object.meta().revision());
     }
 }

@@ -6,6 +6,8 @@ import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.LinkSpec;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
@@ -126,6 +128,19 @@ public sealed interface DesiredObject {
         }
     }
 
+    record DesiredLink(String name, Labels labels, LinkSpec spec, Origin origin)
+            implements DesiredObject {
+        @Override
+        public ObjectRef ref() {
+            return ObjectRef.of(Kind.LINK, name);
+        }
+
+        @Override
+        public DesiredLink withOrigin(Origin other) {
+            return new DesiredLink(name, labels, spec, other);
+        }
+    }
+
     record DesiredIssuer(String name, Labels labels, IssuerSpec spec, Origin origin)
             implements DesiredObject {
         @Override
@@ -150,7 +165,19 @@ public sealed interface DesiredObject {
             @Nullable Integer replicas,
             Retention retention,
             DataSize maxRecordSize,
-            @Nullable Dedupe dedupe) {
+            @Nullable Dedupe dedupe,
+            @Nullable MirrorSpec mirror) {
+        /** A wish for a stream that is no mirror. */
+        public StreamWish(
+                StreamType type,
+                @Nullable Integer partitions,
+                @Nullable Integer replicas,
+                Retention retention,
+                DataSize maxRecordSize,
+                @Nullable Dedupe dedupe) {
+            this(type, partitions, replicas, retention, maxRecordSize, dedupe, null);
+        }
+
         /** A wish whose type has the default settings. */
         public StreamWish(
                 StreamType type,
@@ -184,7 +211,8 @@ public sealed interface DesiredObject {
                     replicas == null ? defaultReplicas : replicas,
                     retention,
                     maxRecordSize,
-                    dedupe);
+                    dedupe,
+                    mirror);
         }
 
         public static StreamWish of(StreamSpec spec) {
@@ -194,7 +222,21 @@ public sealed interface DesiredObject {
                     spec.replicas(),
                     spec.retention(),
                     spec.maxRecordSize(),
-                    spec.dedupe());
+                    spec.dedupe(),
+                    spec.mirror());
+        }
+
+        public StreamWish withMirror(@Nullable MirrorSpec origin) {
+            return new StreamWish(
+                    type, partitions, replicas, retention, maxRecordSize, dedupe, origin);
+        }
+
+        /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
+        @Override
+        public String toString() {
+            return "StreamWish[type=%s, partitions=%s, replicas=%s, retention=%s, maxRecordSize=%s, dedupe=%s"
+                            .formatted(type, partitions, replicas, retention, maxRecordSize, dedupe)
+                    + (mirror == null ? "]" : ", mirror=" + mirror + "]");
         }
     }
 }

@@ -4,10 +4,12 @@ import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.planner.LongNames;
+import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;
@@ -16,14 +18,15 @@ import io.hadron.core.model.ProblemCode;
 import java.util.stream.Stream;
 
 /**
- * Finds commands that must not enter the log below feature level 8 or 9. An older node would stop
- * at them, or apply a namespace without its quota.
+ * Finds commands that must not enter the log below their feature level, from 8 on. An older node
+ * would stop at them, or apply a namespace without its quota.
  */
 public final class AccessLevel {
     private AccessLevel() {}
 
     public static boolean isTooNew(MetadataView view, MetadataCommand command) {
         if (isEarlyWork(view, command)
+                || isEarlyMirror(view, command)
                 || (command instanceof MetadataCommand.ApplyChangeSet named
                         && !LongNames.problems(view, named.changes()).isEmpty())) {
             return true;
@@ -44,13 +47,22 @@ public final class AccessLevel {
         }
         return AccessEdits.rejected(
                 ProblemCode.NOT_AVAILABLE_YET,
-                (isEarlyWork(view, command)
-                                ? "workers need feature level " + FeatureLevel.WORKERS
-                                : "roles, users and tokens need feature level "
-                                        + FeatureLevel.ACCESS)
+                (isEarlyMirror(view, command)
+                                ? "links and mirrors need feature level " + FeatureLevel.MIRRORS
+                                : isEarlyWork(view, command)
+                                        ? "workers need feature level " + FeatureLevel.WORKERS
+                                        : "roles, users and tokens need feature level "
+                                                + FeatureLevel.ACCESS)
                         + "; this cluster is at level "
                         + view.featureLevel(),
                 "raise the level with: hadron cluster upgrade");
+    }
+
+    private static boolean isEarlyMirror(MetadataView view, MetadataCommand command) {
+        return view.featureLevel() < FeatureLevel.MIRRORS
+                && (command instanceof MirrorCommand
+                        || (command instanceof MetadataCommand.ApplyChangeSet apply
+                                && MirrorRules.areUsedBy(apply.changes())));
     }
 
     private static boolean isEarlyWork(MetadataView view, MetadataCommand command) {

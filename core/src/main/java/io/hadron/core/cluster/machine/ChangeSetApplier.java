@@ -69,7 +69,7 @@ final class ChangeSetApplier {
         SortedMap<ObjectRef, AppliedChange> applied = new TreeMap<>();
         // Delete consumer groups before their streams, and create them after.
         plan.changes().stream()
-                .filter(change -> change.action() == ChangeAction.DELETE)
+                .filter(change -> change.action() == ChangeAction.DELETE || change.followsAnew())
                 .sorted(Comparator.comparing(PlannedChange::ref).reversed())
                 .forEach(change -> applied.put(change.ref(), applier.delete(change.ref())));
         plan.changes().stream()

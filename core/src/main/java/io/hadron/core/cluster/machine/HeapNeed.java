@@ -2,13 +2,16 @@ package io.hadron.core.cluster.machine;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.placement.ReplicaCost;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -39,8 +42,7 @@ public final class HeapNeed {
      * @param view the current metadata
      * @param command the change set to check
      */
-    public static List<Problem> refusals(
-            MetadataView view, MetadataCommand.ApplyChangeSet command) {
+    public static List<Problem> refusals(MetadataView view, MetadataCommand command) {
         if (!(view instanceof MetadataState state)) {
             return List.of();
         }
@@ -56,6 +58,38 @@ public final class HeapNeed {
             }
         }
         return problems;
+    }
+
+    /**
+     * Returns the report with an obstacle for the largest mirrors, as far as the heaps cannot hold
+     * their partitions.
+     */
+    public static MirrorCommand.Report fitted(MetadataView view, MirrorCommand.Report report) {
+        List<MirrorCommand.Note> notes = new ArrayList<>(report.notes());
+        List<MirrorCommand.Pinned> growing = new ArrayList<>();
+        for (MirrorCommand.Note note : notes) {
+            if (note instanceof MirrorCommand.Pinned source
+                    && view.stream(note.stream()) instanceof StreamInfo stream
+                    && source.partitions() > stream.spec().partitions()) {
+                growing.add(source);
+            }
+        }
+        growing.sort(Comparator.comparingInt(MirrorCommand.Pinned::partitions));
+        // Each trial places all partitions, so the steps double.
+        for (int step = 1; !growing.isEmpty(); step *= 2) {
+            List<Problem> problems =
+                    refusals(view, new MirrorCommand.Report(notes, report.timeMs()));
+            if (problems.isEmpty()) {
+                break;
+            }
+            for (int i = 0; i < step && !growing.isEmpty(); i++) {
+                MirrorCommand.Pinned largest = growing.removeLast();
+                notes.set(
+                        notes.indexOf(largest),
+                        largest.withObstacle(problems.getFirst().message()));
+            }
+        }
+        return new MirrorCommand.Report(notes, report.timeMs());
     }
 
     private static Problem refusal(NodeInfo node, long added, long heap, long before, long after) {

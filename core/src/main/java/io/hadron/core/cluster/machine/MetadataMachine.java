@@ -21,6 +21,7 @@ import io.hadron.core.cluster.MetadataCommand.SetNodeProperties;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.state.Counters;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
@@ -78,6 +79,12 @@ public final class MetadataMachine {
                     case AllocateProducerIds request -> apply(editor, request);
                     case ConfirmPurges confirmed -> apply(editor, confirmed);
                     case AccessCommand access -> apply(state, editor, access);
+                    case MirrorCommand early when AccessLevel.isTooNew(state, early) ->
+                            AccessLevel.refusal(state, early);
+                    case MirrorCommand.Report report ->
+                            new MirrorReports(state, editor, report).apply();
+                    case MirrorCommand.Promote promote ->
+                            new PromotionApplier(state, editor, promote).apply();
                 };
         Transition transition = editor.finish(outcome);
         check(state, transition);

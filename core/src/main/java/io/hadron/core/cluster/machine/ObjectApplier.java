@@ -24,6 +24,7 @@ import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
@@ -76,6 +77,10 @@ final class ObjectApplier {
                     case CREATE -> create(change.ref(), target, options.managed());
                     case CHANGE -> change(existing(change.ref()), target);
                     case REPLACE -> {
+                        if (change.followsAnew()) {
+                            // The old group was deleted before its stream.
+                            yield create(change.ref(), target, options.managed());
+                        }
                         SchemaObject old = existing(change.ref());
                         remove(old);
                         yield create(
@@ -109,6 +114,11 @@ final class ObjectApplier {
                 editor.put(work);
                 upsertOwned(work);
                 yield work;
+            }
+            case Target.LinkTarget wanted -> {
+                LinkInfo link = new LinkInfo(meta, ref.name(), wanted.spec());
+                editor.put(link);
+                yield link;
             }
             case Target.RoleTarget wanted ->
                     createAccess(new RoleInfo(meta, ref.name(), wanted.spec()));
@@ -207,6 +217,11 @@ final class ObjectApplier {
                 removeOwned((WorkInfo) now, OwnedObjects.refs(work));
                 upsertOwned(work);
             }
+            case LinkInfo link -> {
+                if (!link.spec().url().equals(((LinkInfo) now).spec().url())) {
+                    redirect(link);
+                }
+            }
             case RoleInfo role -> {
                 if (!role.spec().equals(((RoleInfo) now).spec())) {
                     editor.rightsChanged();
@@ -225,12 +240,22 @@ final class ObjectApplier {
         return next;
     }
 
+    private void redirect(LinkInfo link) {
+        for (StreamInfo stream : editor.state().streams()) {
+            if (stream.spec().usesLink(link.name())) {
+                StreamInfo next = stream.withCopy(stream.copy().withOtherUrl());
+                editor.put(next);
+                editor.emit(new MetadataEvent.StreamChanged(next));
+            }
+        }
+    }
+
     private static SchemaObject changed(SchemaObject now, ObjectMeta meta, Target target) {
         return switch (now) {
             case NamespaceInfo namespace when target instanceof Target.NamespaceTarget to ->
                     new NamespaceInfo(meta, namespace.name(), to.maxPartitions());
             case StreamInfo stream when target instanceof Target.StreamTarget to ->
-                    new StreamInfo(meta, stream.name(), to.spec());
+                    stream.changed(meta, to.spec());
             case GroupInfo group when target instanceof Target.GroupTarget to ->
                     new GroupInfo(meta, group.name(), group.streamId(), to.spec());
             case PipelineInfo pipeline when target instanceof Target.PipelineTarget to ->
@@ -241,7 +266,10 @@ final class ObjectApplier {
                     new RoleInfo(meta, role.name(), to.spec());
             case IssuerInfo issuer when target instanceof Target.IssuerTarget to ->
                     new IssuerInfo(meta, issuer.name(), to.spec());
+            case LinkInfo link when target instanceof Target.LinkTarget to ->
+                    new LinkInfo(meta, link.name(), to.spec());
             case NamespaceInfo _,
+                    LinkInfo _,
                     StreamInfo _,
                     GroupInfo _,
                     PipelineInfo _,
@@ -266,7 +294,8 @@ final class ObjectApplier {
                     case WorkInfo work -> new WorkInfo(meta, work.name(), work.spec());
                     case RoleInfo role -> new RoleInfo(meta, role.name(), role.spec());
                     case IssuerInfo issuer -> new IssuerInfo(meta, issuer.name(), issuer.spec());
-                    case StreamInfo stream -> new StreamInfo(meta, stream.name(), stream.spec());
+                    case StreamInfo stream -> stream.changed(meta, stream.spec());
+                    case LinkInfo link -> new LinkInfo(meta, link.name(), link.spec());
                     case PipelineInfo pipeline ->
                             new PipelineInfo(
                                     meta, pipeline.name(), pipeline.streamId(), pipeline.spec());
@@ -290,6 +319,7 @@ final class ObjectApplier {
             case WorkInfo work -> removeOwned(work, Set.of());
             case StreamInfo stream -> partitions.remove(stream);
             case GroupInfo group -> partitions.remove(group);
+            case LinkInfo _ -> {}
             case RoleInfo _ -> editor.rightsChanged();
             case IssuerInfo issuer -> AccessEdits.endSessions(editor, issuer.id().value());
             case PipelineInfo pipeline -> editor.emit(new MetadataEvent.PipelineChanged(pipeline));

@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.machine;
 
+import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.cluster.state.MetadataEditor;
@@ -42,5 +43,14 @@ final class RequestMemory {
             count--;
             changes -= oldest.changes().size();
         }
+    }
+
+    /** Ends a command that may have changed objects without a change set. */
+    MetadataOutcome conclude(List<AppliedChange> changed, long timeMs) {
+        if (!changed.isEmpty()) {
+            editor.put(editor.counters().withSchemaVersion(editor.version()));
+            remember("", 0, changed, timeMs);
+        }
+        return new MetadataOutcome.ChangeSetApplied(editor.version(), changed, false);
     }
 }

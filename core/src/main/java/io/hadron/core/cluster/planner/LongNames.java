@@ -61,7 +61,10 @@ public final class LongNames {
                             Stream.ofNullable(work.spec().output()));
             case DesiredObject.DesiredRole role ->
                     role.spec().allow().stream().flatMap(LongNames::namesOf);
-            case DesiredObject.DesiredNamespace _, DesiredObject.DesiredIssuer _ -> Stream.empty();
+            case DesiredObject.DesiredNamespace _,
+                    DesiredObject.DesiredIssuer _,
+                    DesiredObject.DesiredLink _ ->
+                    Stream.empty();
         };
     }
 

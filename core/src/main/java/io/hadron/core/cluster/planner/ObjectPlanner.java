@@ -6,6 +6,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
 import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
+import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredPipeline;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
@@ -30,6 +31,7 @@ import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
@@ -65,6 +67,10 @@ final class ObjectPlanner {
 
     PlannedChange plan(DesiredObject wish) {
         SchemaObject now = state.object(wish.ref());
+        if (MirrorRules.areUsedBy(wish)) {
+            requireLevel(wish, "kind", "mirroring", FeatureLevel.MIRRORS);
+        }
+        MirrorRules.removal(wish, now).ifPresent(problems::add);
         Target target =
                 switch (wish) {
                     case DesiredNamespace namespace -> namespaceTarget(namespace);
@@ -72,6 +78,7 @@ final class ObjectPlanner {
                     case DesiredGroup group -> groupTarget(group);
                     case DesiredPipeline pipeline -> pipelineTarget(pipeline);
                     case DesiredWork work -> workTarget(work, (WorkInfo) now);
+                    case DesiredLink link -> new Target.LinkTarget(link.labels(), link.spec());
                     case DesiredRole role -> {
                         requireLevel(wish, "kind", "a role", FeatureLevel.ACCESS);
                         role.spec()
@@ -100,7 +107,7 @@ final class ObjectPlanner {
                     Place.NONE,
                     ref + " does not exist",
                     "list the objects with: hadron get"
-                            + (ref.kind().isAccess()
+                            + (ref.kind().isClusterWide()
                                     ? " " + ref.kind().text().toLowerCase(Locale.ROOT) + "s"
                                     : ""));
             return Optional.empty();
@@ -146,7 +153,9 @@ final class ObjectPlanner {
                 fields.isEmpty()
                         ? ChangeAction.NONE
                         : replace ? ChangeAction.REPLACE : ChangeAction.CHANGE;
-        List<String> losses = replace ? lossOfDeletion(now) : lossOfChange(now, target);
+        List<String> losses =
+                new ArrayList<>(replace ? lossOfDeletion(now) : lossOfChange(now, target));
+        losses.addAll(MirrorRules.losses(now, target));
         PlannedChange change =
                 new PlannedChange(wish.ref(), action, fields, losses, wish.origin(), target);
         if (action != ChangeAction.NONE) {
@@ -157,13 +166,20 @@ final class ObjectPlanner {
 
     private static boolean needsReplacing(SchemaObject now, Target target) {
         return switch (target) {
-            case Target.NamespaceTarget _, Target.RoleTarget _, Target.IssuerTarget _ -> false;
+            case Target.NamespaceTarget _,
+                    Target.RoleTarget _,
+                    Target.IssuerTarget _,
+                    Target.LinkTarget _ ->
+                    false;
             case Target.WorkTarget wanted ->
                     WorkChanges.startsAfresh(((WorkInfo) now).spec(), wanted.spec());
             case Target.StreamTarget wanted ->
-                    idKind(((StreamInfo) now).spec()) != idKind(wanted.spec());
+                    idKind(((StreamInfo) now).spec()) != idKind(wanted.spec())
+                            || MirrorRules.replaces(
+                                    ((StreamInfo) now).spec().mirror(), wanted.spec().mirror());
             case Target.GroupTarget wanted ->
-                    !((GroupInfo) now).spec().stream().equals(wanted.spec().stream());
+                    !((GroupInfo) now).spec().stream().equals(wanted.spec().stream())
+                            || (wanted.spec().mirror() && !((GroupInfo) now).spec().mirror());
             case Target.PipelineTarget wanted ->
                     !((PipelineInfo) now).spec().input().equals(wanted.spec().input());
         };
@@ -195,9 +211,14 @@ final class ObjectPlanner {
     }
 
     private Target streamTarget(DesiredStream wish, @Nullable StreamInfo existing) {
-        // A stream of another type is replaced, and inherits nothing.
+        // A stream of another type or origin is replaced, and inherits nothing.
         StreamInfo now =
-                existing != null && existing.spec().type() == wish.wish().type() ? existing : null;
+                existing != null
+                                && existing.spec().type() == wish.wish().type()
+                                && !MirrorRules.replaces(
+                                        existing.spec().mirror(), wish.wish().mirror())
+                        ? existing
+                        : null;
         int nodes = Placement.usable(state);
         StreamSpec spec =
                 wish.wish()
@@ -206,6 +227,7 @@ final class ObjectPlanner {
                                 now == null
                                         ? Placement.defaultReplicas(state)
                                         : now.spec().replicas());
+        spec = MirrorRules.followed(wish, now, spec, problems);
         if (spec.type() == StreamType.OUT_TABLE) {
             requireLevel(wish, "spec.type", "type: OutTable", FeatureLevel.IDS_KEYS_DELAYS);
         }
@@ -338,7 +360,7 @@ final class ObjectPlanner {
 
     private static List<String> lossOfDeletion(SchemaObject now) {
         return switch (now) {
-            case NamespaceInfo _, RoleInfo _, IssuerInfo _ -> List.of();
+            case NamespaceInfo _, RoleInfo _, IssuerInfo _, LinkInfo _ -> List.of();
             case StreamInfo stream -> List.of("all records of the stream are lost");
             case GroupInfo group ->
                     List.of("the group's progress on " + group.spec().stream() + " is lost");

@@ -75,8 +75,14 @@ final class PartitionQuotas {
 
     /** Describes how a namespace exceeds its quota after the changes; null if it does not. */
     @Nullable String excess(NamespaceName namespace) {
+        return excess(namespace, 0);
+    }
+
+    /** The same with further partitions. */
+    @Nullable String excess(NamespaceName namespace, int more) {
         Integer quota = quotas.get(namespace);
-        long after = present.getOrDefault(namespace, 0L) + growth.getOrDefault(namespace, 0L);
+        long after =
+                present.getOrDefault(namespace, 0L) + growth.getOrDefault(namespace, 0L) + more;
         return quota == null || after <= quota
                 ? null
                 : "the namespace "

@@ -31,4 +31,11 @@ public record PlannedChange(
     public Place place() {
         return origin.place();
     }
+
+    /** Returns true if a following group replaces a group. Its stream may be replaced with it. */
+    public boolean followsAnew() {
+        return action == ChangeAction.REPLACE
+                && target instanceof Target.GroupTarget group
+                && group.spec().mirror();
+    }
 }

@@ -62,6 +62,7 @@ final class Relations {
         new PipelineRelations(state, planned, this::exists, problems).check();
         new AccessRelations(state, planned, this::exists, problems).check();
         new WorkRelations(state, planned, this::exists, problems).check();
+        new MirrorRelations(state, planned, this::exists, problems).check();
         new CompactedLetters(state, planned, problems).check();
         new WorkLimits(state, problems).check(planned.values());
         problems.addAll(new PartitionQuotas(state, planned.values()).problems());
@@ -120,7 +121,7 @@ final class Relations {
                     group.name().namespace().equals(stream.ref().namespaceName())
                             && (name.equals(group.spec().stream())
                                     || name.equals(group.spec().deadLetter()));
-            if (uses && exists(group.ref())) {
+            if (uses && exists(group.ref()) && !followsAnew(group)) {
                 problem(
                         ProblemCode.IN_USE,
                         stream.place(),
@@ -134,6 +135,10 @@ final class Relations {
                 return;
             }
         }
+    }
+
+    private boolean followsAnew(GroupInfo group) {
+        return planned.get(group.ref()) instanceof PlannedChange change && change.followsAnew();
     }
 
     private void checkStream(PlannedChange group, ObjectName name, String field) {
@@ -151,7 +156,17 @@ final class Relations {
         switch (ref.kind()) {
             case NAMESPACE -> checkNamespaceEmpty(ref);
             case STREAM -> checkStreamUnused(ref);
-            case GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER, CONNECTOR, JOB, ACCOUNT, PLUGIN -> {}
+            case GROUP,
+                    PIPELINE,
+                    USER,
+                    TOKEN,
+                    ROLE,
+                    ISSUER,
+                    CONNECTOR,
+                    JOB,
+                    ACCOUNT,
+                    PLUGIN,
+                    LINK -> {}
         }
     }
 

@@ -7,6 +7,8 @@ import io.hadron.core.model.DurationText;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.LinkSpec;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QuotedText;
@@ -39,6 +41,7 @@ final class SpecFields {
             case Target.WorkTarget(Labels labels, WorkSpec spec) -> work(labels, spec);
             case Target.RoleTarget(Labels labels, RoleSpec spec) -> role(labels, spec);
             case Target.IssuerTarget(Labels labels, IssuerSpec spec) -> issuer(labels, spec);
+            case Target.LinkTarget(Labels labels, LinkSpec spec) -> link(labels, spec);
         };
     }
 
@@ -58,6 +61,7 @@ final class SpecFields {
             case SchemaObject.WorkInfo work -> new Target.WorkTarget(labels, work.spec());
             case SchemaObject.RoleInfo role -> new Target.RoleTarget(labels, role.spec());
             case SchemaObject.IssuerInfo issuer -> new Target.IssuerTarget(labels, issuer.spec());
+            case SchemaObject.LinkInfo link -> new Target.LinkTarget(labels, link.spec());
         };
     }
 
@@ -115,6 +119,25 @@ final class SpecFields {
             fields.put("spec.dedupe.horizon", DurationText.format(dedupe.horizon()));
             fields.put("spec.dedupe.maxIds", Integer.toString(dedupe.maxIds()));
         }
+        switch (spec.mirror()) {
+            case null -> {}
+            case MirrorSpec.Restored(String tag) -> fields.put("spec.mirror.restore", tag);
+            case MirrorSpec.Linked source -> {
+                fields.remove("spec.partitions");
+                fields.remove("spec.maxRecordSize");
+                fields.put("spec.mirror.link", source.link());
+                fields.put("spec.mirror.stream", source.stream().toString());
+                putIfSet(fields, "spec.mirror.kafkaGroups", source.kafkaGroups() ? "true" : null);
+            }
+        }
+        return fields;
+    }
+
+    private static Map<String, String> link(Labels labels, LinkSpec spec) {
+        Map<String, String> fields = labels(labels);
+        fields.put("spec.url", spec.url());
+        putIfSet(fields, "spec.credentials", spec.credentials());
+        putIfSet(fields, "spec.rate", spec.rate());
         return fields;
     }
 
@@ -135,6 +158,7 @@ final class SpecFields {
         putIfSet(fields, "spec.deadLetter", spec.deadLetter());
         fields.put("spec.start", spec.start().toString());
         fields.put("spec.openTransactions", spec.openTransactions().text());
+        putIfSet(fields, "spec.mirror", spec.mirror() ? "true" : null);
         return fields;
     }
 

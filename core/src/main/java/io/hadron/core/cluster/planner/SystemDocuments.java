@@ -32,6 +32,9 @@ public final class SystemDocuments {
         if (document instanceof DesiredObject.DesiredStream stream
                 && SystemStreams.READABLE.contains(stream.name())) {
             DesiredObject.StreamWish wish = stream.wish();
+            if (wish.mirror() != null) {
+                return fixed(document, "spec.mirror");
+            }
             if (wish.type() != StreamType.STANDARD) {
                 return fixed(document, "spec.type");
             }

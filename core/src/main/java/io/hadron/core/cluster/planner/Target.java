@@ -3,6 +3,7 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.StreamSpec;
@@ -26,4 +27,6 @@ public sealed interface Target {
     record RoleTarget(Labels labels, RoleSpec spec) implements Target {}
 
     record IssuerTarget(Labels labels, IssuerSpec spec) implements Target {}
+
+    record LinkTarget(Labels labels, LinkSpec spec) implements Target {}
 }

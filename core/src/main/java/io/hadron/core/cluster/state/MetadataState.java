@@ -20,6 +20,7 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -114,6 +115,7 @@ public final class MetadataState implements MetadataView {
         tables.streams.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.groups.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.pipelines.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
+        tables.links.values().forEach(link -> all.add(new StateEntry.ObjectEntry(link)));
         tables.work.values().forEach(object -> all.add(new StateEntry.ObjectEntry(object)));
         tables.controlGroups
                 .values()
@@ -246,6 +248,16 @@ public final class MetadataState implements MetadataView {
     }
 
     @Override
+    public @Nullable LinkInfo link(String name) {
+        return tables.links.get(name);
+    }
+
+    @Override
+    public Collection<LinkInfo> links() {
+        return tables.links.values();
+    }
+
+    @Override
     public Iterable<CompletedRequest> changesAfter(long seen) {
         return tables.requests.valuesFrom(seen + 1);
     }
@@ -260,6 +272,7 @@ public final class MetadataState implements MetadataView {
             case CONNECTOR, JOB, ACCOUNT, PLUGIN -> tables.work.get(ref);
             case ROLE -> tables.access.role(ref.name());
             case ISSUER -> tables.access.issuer(ref.name());
+            case LINK -> link(ref.name());
             case USER, TOKEN -> null;
         };
     }

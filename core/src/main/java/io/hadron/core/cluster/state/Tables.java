@@ -17,6 +17,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
@@ -38,6 +39,7 @@ final class Tables {
     SortedTree<ObjectId, GroupInfo> groups = SortedTree.empty();
     SortedTree<ObjectId, PipelineInfo> pipelines = SortedTree.empty();
     SortedTree<ObjectRef, WorkInfo> work = SortedTree.empty();
+    SortedTree<String, LinkInfo> links = SortedTree.empty();
     SortedTree<ControlGroupId, ControlGroup> controlGroups = SortedTree.empty();
     SortedTree<ObjectId, Tombstone> tombstones = SortedTree.empty();
     SortedTree<Long, CompletedRequest> requests = SortedTree.empty();
@@ -77,6 +79,7 @@ final class Tables {
         groupNames = from.groupNames;
         pipelines = from.pipelines;
         work = from.work;
+        links = from.links;
         pipelineNames = from.pipelineNames;
         streamGroups = from.streamGroups;
         partitions = from.partitions;
@@ -167,6 +170,7 @@ final class Tables {
             case WorkInfo info -> work = work.upsert(info.ref(), info);
             case RoleInfo role -> access.put(role);
             case IssuerInfo issuer -> access.put(issuer);
+            case LinkInfo link -> links = links.upsert(link.name(), link);
         }
     }
 
@@ -189,6 +193,7 @@ final class Tables {
             case WorkInfo info -> work = work.remove(info.ref());
             case RoleInfo role -> access.remove(role);
             case IssuerInfo issuer -> access.remove(issuer);
+            case LinkInfo link -> links = links.remove(link.name());
         }
     }
 

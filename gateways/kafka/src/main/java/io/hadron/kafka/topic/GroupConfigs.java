@@ -125,7 +125,8 @@ public record GroupConfigs(Map<String, String> stored) {
                 spec.deadLetter(),
                 spec.start(),
                 spec.openTransactions(),
-                spec.onFailure());
+                spec.onFailure(),
+                spec.mirror());
     }
 
     /** Refuses values that no native group can have, with an {@code ApiException}. */

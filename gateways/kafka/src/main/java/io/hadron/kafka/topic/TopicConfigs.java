@@ -126,7 +126,8 @@ record TopicConfigs(StreamSpec spec, Labels labels) {
                         spec.replicas(),
                         retention(configs),
                         new DataSize(Math.clamp(number(configs, RECORD), 1, mostBytes)),
-                        spec.dedupe());
+                        spec.dedupe(),
+                        spec.mirror());
         Map<String, String> shown = new TopicConfigs(next, Labels.NONE).explicit();
         SortedMap<String, String> marks = new TreeMap<>(labels.values());
         marks.entrySet().removeIf(label -> isConfig(label.getKey(), label.getValue()));

@@ -172,7 +172,7 @@ final class CompiledRole {
                     // A push must see every document that pins a version.
                     case CONNECTOR, JOB -> hasAny(named.namespace(), Verb.WORK, Verb.PLUGINS);
                     case ACCOUNT, PLUGIN -> hasAny(named.namespace(), Verb.WORK);
-                    case GROUP, ROLE, ISSUER, USER, TOKEN -> false;
+                    case GROUP, ROLE, ISSUER, USER, TOKEN, LINK -> false;
                 };
     }
 

@@ -39,7 +39,8 @@ final class DocumentNeeds {
             case DesiredObject.DesiredNamespace _,
                     DesiredObject.DesiredStream _,
                     DesiredObject.DesiredRole _,
-                    DesiredObject.DesiredIssuer _ ->
+                    DesiredObject.DesiredIssuer _,
+                    DesiredObject.DesiredLink _ ->
                     needs.add(change);
         }
         return new Needs.All(needs);
@@ -62,7 +63,8 @@ final class DocumentNeeds {
             case SchemaObject.NamespaceInfo _,
                     SchemaObject.StreamInfo _,
                     SchemaObject.RoleInfo _,
-                    SchemaObject.IssuerInfo _ -> {}
+                    SchemaObject.IssuerInfo _,
+                    SchemaObject.LinkInfo _ -> {}
         }
         return new Needs.All(needs);
     }

@@ -122,7 +122,7 @@ final class Refusals {
                     case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
                             word(Right.toChange(named.kind()))
                                     + " to change, work: true for a worker";
-                    case NAMESPACE, ROLE, ISSUER, USER, TOKEN -> "";
+                    case NAMESPACE, ROLE, ISSUER, USER, TOKEN, LINK -> "";
                 };
         return jobs.isEmpty() ? "" : " (instead of view: " + jobs + ")";
     }
@@ -140,7 +140,7 @@ final class Refusals {
             return word(right);
         }
         return switch (target) {
-            case Target.Named named when named.kind().isAccess() -> word(Right.CLUSTER_VIEW);
+            case Target.Named named when named.kind().isClusterWide() -> word(Right.CLUSTER_VIEW);
             case Target.Named named ->
                     allow(
                             named.namespace(),

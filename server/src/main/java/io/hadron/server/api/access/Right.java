@@ -57,7 +57,7 @@ public enum Right {
             case JOB -> JOBS;
             case ACCOUNT -> ACCOUNTS;
             case PLUGIN -> PLUGINS;
-            case NAMESPACE, ROLE, ISSUER, USER, TOKEN -> CLUSTER_ADMIN;
+            case NAMESPACE, ROLE, ISSUER, USER, TOKEN, LINK -> CLUSTER_ADMIN;
         };
     }
 

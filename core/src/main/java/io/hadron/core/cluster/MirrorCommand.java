@@ -1,0 +1,110 @@
+package io.hadron.core.cluster;
+
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.MirrorState;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.Range;
+import io.hadron.core.model.StreamSpec;
+import java.util.List;
+
+/**
+ * The commands on mirrors. Repeating one changes nothing. Success is a {@link
+ * MetadataOutcome.ChangeSetApplied}.
+ */
+public sealed interface MirrorCommand extends MetadataCommand {
+    /**
+     * Stores the findings of a node's copiers. Notes on a changed, promoted or deleted mirror are
+     * ignored.
+     */
+    record Report(List<Note> notes, long timeMs) implements MirrorCommand {
+        public Report {
+            Range.check("notes", notes.size(), 0, MAX_BATCH);
+            notes = List.copyOf(notes);
+        }
+    }
+
+    /** One finding about a mirror. */
+    sealed interface Note {
+        ObjectId stream();
+
+        /** The {@link MirrorState#epoch} in which the finding was made. */
+        long epoch();
+    }
+
+    /**
+     * Pins the source at first contact, and follows its partitions and record size. Ignored if
+     * another source is pinned.
+     *
+     * @param obstacle the sender's reason against more partitions; empty = none
+     */
+    record Pinned(
+            ObjectId stream,
+            long epoch,
+            MirrorState.Pin pin,
+            int partitions,
+            DataSize maxRecordSize,
+            String obstacle)
+            implements Note {
+        public Pinned {
+            Range.check("partitions", partitions, 1, StreamSpec.MAX_PARTITIONS);
+            Range.check(
+                    "maxRecordSize",
+                    maxRecordSize.bytes(),
+                    1,
+                    StreamSpec.LARGEST_RECORD_SIZE.bytes());
+        }
+
+        public Pinned(
+                ObjectId stream,
+                long epoch,
+                MirrorState.Pin pin,
+                int partitions,
+                DataSize maxRecordSize) {
+            this(stream, epoch, pin, partitions, maxRecordSize, "");
+        }
+
+        public Pinned withObstacle(String text) {
+            return new Pinned(stream, epoch, pin, partitions, maxRecordSize, text);
+        }
+    }
+
+    /** Stops a partition's copy, with an audit record. The first reason stays. */
+    record Stopped(ObjectId stream, long epoch, int partition, MirrorState.Stop stop)
+            implements Note {}
+
+    /** Raises a partition's total of lost offsets, with an audit record. */
+    record Lost(ObjectId stream, long epoch, int partition, long total) implements Note {}
+
+    /** Stores a time at which a partition held all records of its source. */
+    record Held(ObjectId stream, long epoch, int partition, long atMs) implements Note {}
+
+    /**
+     * Makes all named mirrors and their following groups ordinary, or none of them. Their
+     * partitions start new terms. An audit record keeps the ends.
+     *
+     * @param forced whether the operator has accepted a loss
+     */
+    record Promote(List<Promoted> streams, boolean forced, long timeMs) implements MirrorCommand {
+        public Promote {
+            Range.check("streams", streams.size(), 1, MAX_BATCH);
+            streams = List.copyOf(streams);
+        }
+    }
+
+    /**
+     * A mirror as the sender has checked it.
+     *
+     * @param revision 0 = any
+     * @param ends by partition, -1 where unknown; empty for a restore
+     */
+    record Promoted(ObjectId stream, long revision, List<Long> ends) {
+        public Promoted {
+            Range.check("ends", ends.size(), 0, StreamSpec.MAX_PARTITIONS);
+            ends = List.copyOf(ends);
+        }
+
+        public Promoted(ObjectId stream) {
+            this(stream, 0, List.of());
+        }
+    }
+}

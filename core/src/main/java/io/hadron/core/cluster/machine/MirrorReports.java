@@ -1,0 +1,211 @@
+package io.hadron.core.cluster.machine;
+
+import io.hadron.core.cluster.MetadataEvent;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.document.AppliedChange;
+import io.hadron.core.cluster.planner.MirrorGrowth;
+import io.hadron.core.cluster.state.MetadataEditor;
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.cluster.state.StateEntry;
+import io.hadron.core.model.AuditRecord;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.MirrorState;
+import io.hadron.core.model.MirrorState.Part;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StreamSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the notes of one report. Each mirror is written once, and one mirror's obstacle holds up
+ * no other.
+ */
+final class MirrorReports {
+    /**
+     * A mirror that keeps losing offsets must not push the records of operators out of the audit.
+     */
+    static final int MAX_AUDITED = 100;
+
+    private static final int MAX_FINDINGS = 50;
+
+    private final MetadataState state;
+    private final MetadataEditor editor;
+    private final MirrorCommand.Report report;
+    private final PartitionApplier partitions;
+    private final MirrorGrowth growth;
+    private final List<AppliedChange> changed = new ArrayList<>();
+    private final List<String> findings = new ArrayList<>();
+
+    MirrorReports(MetadataState state, MetadataEditor editor, MirrorCommand.Report report) {
+        this.state = state;
+        this.editor = editor;
+        this.report = report;
+        this.partitions = new PartitionApplier(state, editor, report.timeMs());
+        this.growth = new MirrorGrowth(state);
+    }
+
+    MetadataOutcome apply() {
+        SortedMap<ObjectId, Draft> drafts = new TreeMap<>();
+        for (MirrorCommand.Note note : report.notes()) {
+            StreamInfo stream = state.stream(note.stream());
+            if (stream != null
+                    && stream.spec().mirror() instanceof MirrorSpec.Linked
+                    && stream.copy().epoch() == note.epoch()) {
+                drafts.computeIfAbsent(stream.id(), _ -> new Draft(stream)).take(note);
+            }
+        }
+        drafts.values().forEach(Draft::store);
+        partitions.finish();
+        if (!findings.isEmpty()) {
+            audit();
+        }
+        return new RequestMemory(state, editor).conclude(changed, report.timeMs());
+    }
+
+    private void audit() {
+        List<AuditRecord> earlier =
+                state.audit().stream()
+                        .filter(done -> done.action() == AuditRecord.Action.MIRROR_INCOMPLETE)
+                        .toList();
+        if (earlier.size() >= MAX_AUDITED) {
+            editor.remove(new StateEntry.AuditEntry(earlier.getFirst()));
+        }
+        int more = findings.size() - MAX_FINDINGS;
+        String text =
+                String.join("; ", findings.stream().limit(MAX_FINDINGS).toList())
+                        + (more > 0 ? "; and " + more + " more" : "");
+        editor.put(
+                new AuditRecord(
+                        editor.version(),
+                        report.timeMs(),
+                        AuditRecord.Action.MIRROR_INCOMPLETE,
+                        text,
+                        ""));
+    }
+
+    /** One mirror while its notes are applied. */
+    private final class Draft {
+        private final StreamInfo before;
+        private final SortedMap<Integer, Part> parts;
+        private StreamSpec spec;
+        private MirrorState.@Nullable Pin pin;
+        private String obstacle;
+        private boolean stopped;
+
+        Draft(StreamInfo before) {
+            this.before = before;
+            this.parts = new TreeMap<>(before.copy().parts());
+            this.spec = before.spec();
+            this.pin = before.copy().pin();
+            this.obstacle = before.copy().obstacle();
+        }
+
+        void take(MirrorCommand.Note note) {
+            switch (note) {
+                case MirrorCommand.Pinned source -> follow(source);
+                case MirrorCommand.Stopped end -> stop(end.partition(), end.stop());
+                case MirrorCommand.Lost lost -> lose(lost.partition(), lost.total());
+                case MirrorCommand.Held held -> {
+                    Part part = part(held.partition());
+                    if (part != null) {
+                        parts.put(
+                                held.partition(),
+                                new Part(part.stop(), part.lostOffsets(), held.atMs()));
+                    }
+                }
+            }
+        }
+
+        private void follow(MirrorCommand.Pinned source) {
+            if (pin != null && !pin.equals(source.pin())) {
+                return;
+            }
+            if (source.pin().cluster().equals(state.clusterId())
+                    && source.pin().stream() == before.id().value()) {
+                var itself =
+                        new MirrorState.Stop(
+                                MirrorState.Reason.SOURCE_GONE,
+                                "the link leads to this cluster, so the stream would mirror itself");
+                for (int partition = 0; partition < spec.partitions(); partition++) {
+                    stop(partition, itself);
+                }
+                return;
+            }
+            pin = source.pin();
+            spec = spec.withMaxRecordSize(source.maxRecordSize());
+            if (source.partitions() > spec.partitions()) {
+                String refusal =
+                        source.obstacle().isEmpty()
+                                ? growth.reserve(before, source.partitions() - spec.partitions())
+                                : source.obstacle();
+                obstacle =
+                        refusal == null
+                                ? ""
+                                : "the mirror cannot get the source's "
+                                        + source.partitions()
+                                        + " partitions: "
+                                        + refusal;
+                spec = refusal == null ? spec.withPartitions(source.partitions()) : spec;
+            }
+        }
+
+        private void stop(int partition, MirrorState.Stop stop) {
+            Part part = part(partition);
+            if (part != null && part.stop() == null) {
+                parts.put(partition, part.withStop(stop));
+                stopped = true;
+                note(partition, "stopped as " + stop.reason().text() + ": " + stop.problem());
+            }
+        }
+
+        private void lose(int partition, long total) {
+            Part part = part(partition);
+            if (part != null && total > part.lostOffsets()) {
+                parts.put(partition, new Part(part.stop(), total, part.heldAtMs()));
+                note(
+                        partition,
+                        "missed "
+                                + (total - part.lostOffsets())
+                                + " offsets that its source had deleted (lostOffsets: "
+                                + total
+                                + ")");
+            }
+        }
+
+        private void note(int partition, String text) {
+            findings.add(before.name() + " partition " + partition + " " + text);
+        }
+
+        private @Nullable Part part(int partition) {
+            return partition < 0 || partition >= spec.partitions()
+                    ? null
+                    : parts.getOrDefault(partition, Part.NONE);
+        }
+
+        void store() {
+            boolean revised = !spec.equals(before.spec());
+            StreamInfo next =
+                    new StreamInfo(
+                            revised ? before.meta().revised(report.timeMs()) : before.meta(),
+                            before.name(),
+                            spec,
+                            new MirrorState(before.copy().epoch(), pin, obstacle, parts, null));
+            if (!next.equals(before)) {
+                editor.put(next);
+            }
+            if (revised || stopped || !Objects.equals(pin, before.copy().pin())) {
+                editor.emit(new MetadataEvent.StreamChanged(next));
+            }
+            if (revised) {
+                partitions.add(next, before.spec().partitions());
+                changed.add(AppliedChange.changed(next));
+            }
+        }
+    }
+}

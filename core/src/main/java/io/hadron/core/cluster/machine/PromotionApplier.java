@@ -1,0 +1,151 @@
+package io.hadron.core.cluster.machine;
+
+import io.hadron.core.cluster.MetadataEvent;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.document.AppliedChange;
+import io.hadron.core.cluster.state.MetadataEditor;
+import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.AuditRecord;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.MirrorState;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Turns mirrors and their following groups into ordinary objects. */
+final class PromotionApplier {
+    private final MetadataState state;
+    private final MetadataEditor editor;
+    private final MirrorCommand.Promote command;
+    private final SortedMap<QualifiedName, StreamInfo> mirrors = new TreeMap<>();
+    private final List<String> audited = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+    private final List<AppliedChange> changed = new ArrayList<>();
+
+    PromotionApplier(MetadataState state, MetadataEditor editor, MirrorCommand.Promote command) {
+        this.state = state;
+        this.editor = editor;
+        this.command = command;
+    }
+
+    MetadataOutcome apply() {
+        command.streams().forEach(this::select);
+        mirrors.values().forEach(mirror -> state.groupsOf(mirror.id()).forEach(this::checkLetters));
+        if (!problems.isEmpty()) {
+            return new MetadataOutcome.Rejected(problems);
+        }
+        GroupEdits terms = new GroupEdits(editor);
+        mirrors.values().forEach(mirror -> promote(mirror, terms));
+        terms.emit();
+        if (!mirrors.isEmpty()) {
+            editor.put(
+                    new AuditRecord(
+                            editor.version(),
+                            command.timeMs(),
+                            command.forced()
+                                    ? AuditRecord.Action.FORCED_PROMOTION
+                                    : AuditRecord.Action.PROMOTION,
+                            "promoted " + String.join("; ", audited),
+                            ""));
+        }
+        return new RequestMemory(state, editor).conclude(changed, command.timeMs());
+    }
+
+    private void select(MirrorCommand.Promoted checked) {
+        StreamInfo stream = state.stream(checked.stream());
+        if (stream == null) {
+            outdated("the mirror with the id " + checked.stream() + " was deleted or replaced");
+            return;
+        }
+        MirrorSpec origin = stream.spec().mirror();
+        if (origin == null) {
+            if (stream.copy().promotedFrom() == null) {
+                problems.add(
+                        Problem.of(
+                                ProblemCode.INVALID_VALUE,
+                                stream.ref() + " is no mirror",
+                                "leave it out"));
+            }
+        } else if (checked.revision() != 0 && checked.revision() != stream.meta().revision()) {
+            outdated(stream.ref() + " has changed since it was checked");
+        } else if (mirrors.put(stream.name(), stream) == null) {
+            audited.add(stream.name() + " (from " + origin.source() + ")" + ends(checked.ends()));
+        }
+    }
+
+    private static String ends(List<Long> ends) {
+        StringBuilder text = new StringBuilder(ends.isEmpty() ? "" : " at the ends");
+        for (int partition = 0; partition < ends.size(); partition++) {
+            long end = ends.get(partition);
+            text.append(' ')
+                    .append(partition)
+                    .append(':')
+                    .append(end < 0 ? "unknown" : Long.toString(end));
+        }
+        return text.toString();
+    }
+
+    private void checkLetters(GroupInfo group) {
+        ObjectName name = group.spec().deadLetter();
+        StreamInfo letters = name == null ? null : state.stream(group.name().sibling(name));
+        if (letters != null && letters.spec().isMirror() && !mirrors.containsKey(letters.name())) {
+            problems.add(
+                    Problem.of(
+                            ProblemCode.IN_USE,
+                            group.ref()
+                                    + " would write its dead letters into the mirror "
+                                    + letters.name(),
+                            "promote " + letters.name() + " too"));
+        }
+    }
+
+    private void promote(StreamInfo mirror, GroupEdits terms) {
+        StreamInfo stream =
+                new StreamInfo(
+                        mirror.meta().revised(command.timeMs()),
+                        mirror.name(),
+                        mirror.spec().withMirror(null),
+                        MirrorState.promoted(Objects.requireNonNull(mirror.spec().mirror())));
+        store(stream, new MetadataEvent.StreamChanged(stream));
+        for (GroupInfo group : state.groupsOf(stream.id())) {
+            if (group.spec().mirror()) {
+                GroupInfo local =
+                        new GroupInfo(
+                                group.meta().revised(command.timeMs()),
+                                group.name(),
+                                stream.id(),
+                                group.spec().withMirror(false));
+                store(local, new MetadataEvent.GroupChanged(local));
+            }
+        }
+        for (ControlGroup data : state.controlGroupsOf(ControlGroupKind.SPC, stream.id())) {
+            terms.start(
+                    Objects.requireNonNull(editor.pair(data.id())),
+                    data.leader(),
+                    data.replicas(),
+                    data.learners());
+        }
+    }
+
+    private void store(SchemaObject object, MetadataEvent event) {
+        editor.put(object);
+        editor.emit(event);
+        changed.add(AppliedChange.changed(object));
+    }
+
+    private void outdated(String message) {
+        problems.add(Problem.of(ProblemCode.STATE_CHANGED, message, "run the command again"));
+    }
+}

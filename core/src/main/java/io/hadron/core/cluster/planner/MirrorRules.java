@@ -1,0 +1,135 @@
+package io.hadron.core.cluster.planner;
+
+import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
+import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
+import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StreamSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for the field {@code mirror} of one stream or group. */
+public final class MirrorRules {
+    private MirrorRules() {}
+
+    /** Returns true if the change set names a link or a mirror. */
+    public static boolean areUsedBy(ChangeSet changes) {
+        return changes.objects().stream().anyMatch(MirrorRules::areUsedBy)
+                || Stream.concat(
+                                changes.deletes().stream(),
+                                changes.options().allowDataLoss().stream())
+                        .anyMatch(ref -> ref.kind() == Kind.LINK);
+    }
+
+    static boolean areUsedBy(DesiredObject wish) {
+        return wish instanceof DesiredLink
+                || (wish instanceof DesiredStream stream && stream.wish().mirror() != null)
+                || (wish instanceof DesiredGroup group && group.spec().mirror());
+    }
+
+    /**
+     * Only a mirror with a link may keep its records for another source, since its copier proves
+     * continuity.
+     */
+    static boolean replaces(@Nullable MirrorSpec now, @Nullable MirrorSpec next) {
+        return next != null
+                && !next.equals(now)
+                && !(now instanceof MirrorSpec.Linked && next instanceof MirrorSpec.Linked);
+    }
+
+    /**
+     * Gives a mirror with a link the values that it has taken from its source.
+     *
+     * @param now null for a new or replaced stream
+     */
+    static StreamSpec followed(
+            DesiredStream wish, @Nullable StreamInfo now, StreamSpec next, List<Problem> problems) {
+        if (!(next.mirror() instanceof MirrorSpec.Linked)) {
+            return next;
+        }
+        StreamSpec kept = now == null ? StreamSpec.standard() : now.spec();
+        DataSize size = next.maxRecordSize();
+        if (next.partitions() != kept.partitions()
+                || !(size.equals(kept.maxRecordSize())
+                        || size.equals(StreamSpec.DEFAULT_MAX_RECORD_SIZE))) {
+            problems.add(
+                    refusal(
+                            wish,
+                            "partitions and maxRecordSize of a mirror follow its source",
+                            "change them at the source"));
+        }
+        return next.withPartitions(kept.partitions()).withMaxRecordSize(kept.maxRecordSize());
+    }
+
+    /** Refuses a document that would end a mirror without a promotion. */
+    static Optional<Problem> removal(DesiredObject wish, @Nullable SchemaObject now) {
+        if (areUsedBy(wish)) {
+            return Optional.empty();
+        }
+        if (now instanceof StreamInfo stream
+                && stream.spec().mirror() instanceof MirrorSpec origin) {
+            return Optional.of(
+                    refusal(
+                            wish,
+                            "it mirrors " + origin.source() + ", and spec.mirror cannot be removed",
+                            switch (origin) {
+                                case MirrorSpec.Linked linked ->
+                                        "keep spec.mirror, or first: hadron link promote "
+                                                + linked.link()
+                                                + " "
+                                                + stream.name();
+                                case MirrorSpec.Restored _ ->
+                                        "repeat hadron backup restore, or delete the stream";
+                            }));
+        }
+        return now instanceof GroupInfo group && group.spec().mirror()
+                ? Optional.of(
+                        refusal(
+                                wish,
+                                "it follows the source of its stream, and spec.mirror cannot be removed",
+                                "keep mirror: true until the stream is promoted; a local group needs another name"))
+                : Optional.empty();
+    }
+
+    /** The losses that the field adds to a change or a replacement. */
+    static List<String> losses(SchemaObject now, Target target) {
+        if (!(now instanceof StreamInfo stream
+                && target instanceof Target.StreamTarget next
+                && next.spec().mirror() instanceof MirrorSpec origin)) {
+            return List.of();
+        }
+        if (origin.equals(stream.copy().promotedFrom())) {
+            return List.of(
+                    "the stream was promoted, so this document may be outdated: remove spec.mirror to keep the records");
+        }
+        if (replaces(stream.spec().mirror(), origin)) {
+            return List.of("an empty mirror of " + origin.source() + " takes its place");
+        }
+        return stream.spec().mirror() instanceof MirrorSpec.Linked from
+                        && origin instanceof MirrorSpec.Linked to
+                        && to.kafkaGroups()
+                        && !from.kafkaGroups()
+                ? List.of(
+                        "the source's Kafka groups overwrite the offsets of local Kafka groups with their names")
+                : List.of();
+    }
+
+    private static Problem refusal(DesiredObject wish, String message, String advice) {
+        return new Problem(
+                ProblemCode.INVALID_VALUE,
+                wish.origin().of("spec.mirror"),
+                wish.ref() + ": " + message,
+                advice);
+    }
+}

@@ -1,0 +1,96 @@
+package io.hadron.core.model;
+
+import java.util.Collections;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts about a mirror that outlive its leaders.
+ *
+ * @param epoch rises when the mirror gets another source, or its link another URL
+ * @param pin null before the first contact
+ * @param obstacle why the mirror has fewer partitions than its source; empty = none
+ * @param parts by partition; a partition without facts has no entry
+ * @param promotedFrom the former origin of a promoted stream
+ */
+public record MirrorState(
+        long epoch,
+        @Nullable Pin pin,
+        String obstacle,
+        SortedMap<Integer, Part> parts,
+        @Nullable MirrorSpec promotedFrom) {
+    /** The state of a new mirror, and of a stream that never was a mirror. */
+    public static final MirrorState NONE = new MirrorState(0, null, "", new TreeMap<>(), null);
+
+    public MirrorState {
+        parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
+    }
+
+    /** The identity of the source's stream. */
+    public record Pin(UUID cluster, long stream) {}
+
+    public enum Reason {
+        SOURCE_GONE,
+        DIVERGED,
+        STALE;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** The end of a partition's copy. A long problem is cut. */
+    public record Stop(Reason reason, String problem) {
+        private static final int MAX_PROBLEM = 500;
+
+        public Stop {
+            problem = problem.substring(0, Math.min(problem.length(), MAX_PROBLEM));
+        }
+    }
+
+    /**
+     * The facts about one partition.
+     *
+     * @param lostOffsets the offsets that the source deleted before they were copied
+     * @param heldAtMs a time at which the partition held all records of its source; 0 = none is
+     *     known
+     */
+    public record Part(@Nullable Stop stop, long lostOffsets, long heldAtMs) {
+        public static final Part NONE = new Part(null, 0, 0);
+
+        public Part withStop(@Nullable Stop next) {
+            return new Part(next, lostOffsets, heldAtMs);
+        }
+    }
+
+    public static MirrorState promoted(MirrorSpec from) {
+        return new MirrorState(0, null, "", new TreeMap<>(), from);
+    }
+
+    public Part part(int partition) {
+        return parts.getOrDefault(partition, Part.NONE);
+    }
+
+    /** Another source must prove its continuity like the first one. */
+    public MirrorState withOtherSource() {
+        return nextEpoch(null, _ -> true);
+    }
+
+    /** A corrected URL may lead to the pinned stream again. */
+    public MirrorState withOtherUrl() {
+        return nextEpoch(pin, reason -> reason == Reason.SOURCE_GONE);
+    }
+
+    private MirrorState nextEpoch(@Nullable Pin kept, Predicate<Reason> lifted) {
+        SortedMap<Integer, Part> next = new TreeMap<>(parts);
+        next.replaceAll((_, part) ->
+                part.stop() instanceof Stop stop && lifted.test(stop.reason())
+                        ? part.withStop(null)
+                        : part);
+        return new MirrorState(epoch + 1, kept, "", next, null);
+    }
+}

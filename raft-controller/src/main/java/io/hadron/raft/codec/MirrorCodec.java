@@ -1,0 +1,227 @@
+package io.hadron.raft.codec;
+
+import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.LinkSpec;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.MirrorState;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.proto.wire.CrcLinkSpec;
+import io.hadron.proto.wire.CrcMirrorNote;
+import io.hadron.proto.wire.CrcMirrorPart;
+import io.hadron.proto.wire.CrcMirrorPin;
+import io.hadron.proto.wire.CrcMirrorReport;
+import io.hadron.proto.wire.CrcMirrorSource;
+import io.hadron.proto.wire.CrcMirrorSpec;
+import io.hadron.proto.wire.CrcMirrorState;
+import io.hadron.proto.wire.CrcMirrorStop;
+import io.hadron.proto.wire.CrcPromote;
+import io.hadron.proto.wire.CrcPromoted;
+import io.hadron.proto.wire.CrcStopReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Encodes links, mirrors, and the commands on mirrors. */
+final class MirrorCodec {
+    private MirrorCodec() {}
+
+    static CrcLinkSpec encode(LinkSpec spec) {
+        CrcLinkSpec.Builder out = CrcLinkSpec.newBuilder().setUrl(spec.url());
+        if (spec.credentials() instanceof String folder) {
+            out.setCredentials(folder);
+        }
+        if (spec.rate() instanceof DataSize rate) {
+            out.setRateBytes(rate.bytes());
+        }
+        return out.build();
+    }
+
+    static LinkSpec decode(CrcLinkSpec spec) {
+        return new LinkSpec(
+                spec.getUrl(),
+                spec.hasCredentials() ? spec.getCredentials() : null,
+                spec.hasRateBytes() ? new DataSize(spec.getRateBytes()) : null);
+    }
+
+    static CrcMirrorSpec encode(MirrorSpec spec) {
+        CrcMirrorSpec.Builder out = CrcMirrorSpec.newBuilder();
+        switch (spec) {
+            case MirrorSpec.Linked source ->
+                    out.setLink(source.link())
+                            .setStream(source.stream().toString())
+                            .setKafkaGroups(source.kafkaGroups());
+            case MirrorSpec.Restored(String tag) -> out.setRestore(tag);
+        }
+        return out.build();
+    }
+
+    static MirrorSpec decode(CrcMirrorSpec spec) {
+        return switch (spec.getOriginCase()) {
+            case LINK ->
+                    new MirrorSpec.Linked(
+                            spec.getLink(),
+                            QualifiedName.parse(spec.getStream()),
+                            spec.getKafkaGroups());
+            case RESTORE -> new MirrorSpec.Restored(spec.getRestore());
+            case ORIGIN_NOT_SET -> throw ValueCodec.unknown("origin", spec);
+        };
+    }
+
+    static CrcMirrorState encode(MirrorState state) {
+        CrcMirrorState.Builder out =
+                CrcMirrorState.newBuilder().setEpoch(state.epoch()).setObstacle(state.obstacle());
+        if (state.pin() instanceof MirrorState.Pin pin) {
+            out.setPin(encode(pin));
+        }
+        if (state.promotedFrom() instanceof MirrorSpec origin) {
+            out.setPromotedFrom(encode(origin));
+        }
+        state.parts()
+                .forEach((partition, part) -> out.addParts(encode(part).setPartition(partition)));
+        return out.build();
+    }
+
+    private static CrcMirrorPart.Builder encode(MirrorState.Part part) {
+        CrcMirrorPart.Builder out =
+                CrcMirrorPart.newBuilder()
+                        .setLostOffsets(part.lostOffsets())
+                        .setHeldAtMs(part.heldAtMs());
+        return part.stop() instanceof MirrorState.Stop stop ? out.setStop(encode(stop)) : out;
+    }
+
+    static MirrorState decode(CrcMirrorState state) {
+        SortedMap<Integer, MirrorState.Part> parts = new TreeMap<>();
+        for (CrcMirrorPart part : state.getPartsList()) {
+            parts.put(
+                    part.getPartition(),
+                    new MirrorState.Part(
+                            part.hasStop() ? decode(part.getStop()) : null,
+                            part.getLostOffsets(),
+                            part.getHeldAtMs()));
+        }
+        return new MirrorState(
+                state.getEpoch(),
+                state.hasPin() ? decode(state.getPin()) : null,
+                state.getObstacle(),
+                parts,
+                state.hasPromotedFrom() ? decode(state.getPromotedFrom()) : null);
+    }
+
+    private static CrcMirrorPin encode(MirrorState.Pin pin) {
+        return CrcMirrorPin.newBuilder()
+                .setClusterHigh(pin.cluster().getMostSignificantBits())
+                .setClusterLow(pin.cluster().getLeastSignificantBits())
+                .setStream(pin.stream())
+                .build();
+    }
+
+    private static MirrorState.Pin decode(CrcMirrorPin pin) {
+        return new MirrorState.Pin(
+                new UUID(pin.getClusterHigh(), pin.getClusterLow()), pin.getStream());
+    }
+
+    private static CrcMirrorStop encode(MirrorState.Stop stop) {
+        CrcStopReason reason =
+                switch (stop.reason()) {
+                    case SOURCE_GONE -> CrcStopReason.CRC_SOURCE_GONE;
+                    case DIVERGED -> CrcStopReason.CRC_DIVERGED;
+                    case STALE -> CrcStopReason.CRC_STALE;
+                };
+        return CrcMirrorStop.newBuilder().setReason(reason).setProblem(stop.problem()).build();
+    }
+
+    private static MirrorState.Stop decode(CrcMirrorStop stop) {
+        MirrorState.Reason reason =
+                switch (stop.getReason()) {
+                    case CRC_SOURCE_GONE -> MirrorState.Reason.SOURCE_GONE;
+                    case CRC_DIVERGED -> MirrorState.Reason.DIVERGED;
+                    case CRC_STALE -> MirrorState.Reason.STALE;
+                    case CRC_STOP_MISSING, UNRECOGNIZED -> throw ValueCodec.unknown("reason", stop);
+                };
+        return new MirrorState.Stop(reason, stop.getProblem());
+    }
+
+    static CrcMirrorReport encode(MirrorCommand.Report report) {
+        CrcMirrorReport.Builder out = CrcMirrorReport.newBuilder().setTimeMs(report.timeMs());
+        report.notes().forEach(note -> out.addNotes(encode(note)));
+        return out.build();
+    }
+
+    static MirrorCommand decode(CrcMirrorReport report) {
+        return new MirrorCommand.Report(
+                report.getNotesList().stream().map(MirrorCodec::decode).toList(),
+                report.getTimeMs());
+    }
+
+    private static CrcMirrorNote.Builder encode(MirrorCommand.Note note) {
+        CrcMirrorNote.Builder out =
+                CrcMirrorNote.newBuilder().setStream(note.stream().value()).setEpoch(note.epoch());
+        return switch (note) {
+            case MirrorCommand.Pinned source ->
+                    out.setPinned(
+                            CrcMirrorSource.newBuilder()
+                                    .setPin(encode(source.pin()))
+                                    .setPartitions(source.partitions())
+                                    .setMaxRecordBytes(source.maxRecordSize().bytes())
+                                    .setObstacle(source.obstacle()));
+            case MirrorCommand.Stopped end ->
+                    out.setPartition(end.partition()).setStopped(encode(end.stop()));
+            case MirrorCommand.Lost lost ->
+                    out.setPartition(lost.partition()).setLostTotal(lost.total());
+            case MirrorCommand.Held held ->
+                    out.setPartition(held.partition()).setHeldAtMs(held.atMs());
+        };
+    }
+
+    private static MirrorCommand.Note decode(CrcMirrorNote note) {
+        ObjectId stream = new ObjectId(note.getStream());
+        long epoch = note.getEpoch();
+        int partition = note.getPartition();
+        CrcMirrorSource source = note.getPinned();
+        return switch (note.getNoteCase()) {
+            case PINNED ->
+                    new MirrorCommand.Pinned(
+                            stream,
+                            epoch,
+                            decode(source.getPin()),
+                            source.getPartitions(),
+                            new DataSize(source.getMaxRecordBytes()),
+                            source.getObstacle());
+            case STOPPED ->
+                    new MirrorCommand.Stopped(stream, epoch, partition, decode(note.getStopped()));
+            case LOST_TOTAL ->
+                    new MirrorCommand.Lost(stream, epoch, partition, note.getLostTotal());
+            case HELD_AT_MS -> new MirrorCommand.Held(stream, epoch, partition, note.getHeldAtMs());
+            case NOTE_NOT_SET -> throw ValueCodec.unknown("note", note);
+        };
+    }
+
+    static CrcPromote encode(MirrorCommand.Promote promote) {
+        CrcPromote.Builder out =
+                CrcPromote.newBuilder().setForced(promote.forced()).setTimeMs(promote.timeMs());
+        for (MirrorCommand.Promoted mirror : promote.streams()) {
+            out.addStreams(
+                    CrcPromoted.newBuilder()
+                            .setStream(mirror.stream().value())
+                            .setRevision(mirror.revision())
+                            .addAllEnds(mirror.ends()));
+        }
+        return out.build();
+    }
+
+    static MirrorCommand decode(CrcPromote promote) {
+        List<MirrorCommand.Promoted> mirrors = new ArrayList<>();
+        for (CrcPromoted mirror : promote.getStreamsList()) {
+            mirrors.add(
+                    new MirrorCommand.Promoted(
+                            new ObjectId(mirror.getStream()),
+                            mirror.getRevision(),
+                            mirror.getEndsList()));
+        }
+        return new MirrorCommand.Promote(mirrors, promote.getForced(), promote.getTimeMs());
+    }
+}
