@@ -85,6 +85,9 @@ public sealed interface MirrorCommand extends MetadataCommand {
      * @param forced whether the operator has accepted a loss
      */
     record Promote(List<Promoted> streams, boolean forced, long timeMs) implements MirrorCommand {
+        /** The most partitions that a cluster can have. */
+        public static final int MAX_ENDS = 100_000;
+
         public Promote {
             Range.check("streams", streams.size(), 1, MAX_BATCH);
             streams = List.copyOf(streams);

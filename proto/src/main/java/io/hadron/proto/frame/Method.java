@@ -178,7 +178,10 @@ public enum Method {
     /** LinkSourceRequest, LinkSourceResponse. */
     LINK_SOURCE(131),
     /** LinkNodeRequest, LinkStatusResponse. Nodes ask the leaders of mirrors. */
-    LINK_NODE(132);
+    LINK_NODE(132),
+
+    /** {@code PromoteRequest}, answered by {@code PromoteResponse}. */
+    PROMOTE(150);
 
     private static final Method[] BY_NUMBER;
 

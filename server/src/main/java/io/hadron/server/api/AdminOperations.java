@@ -37,6 +37,8 @@ import io.hadron.proto.wire.PipelineFindRequest;
 import io.hadron.proto.wire.PipelineFindResponse;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.PipelineOrderResponse;
+import io.hadron.proto.wire.PromoteRequest;
+import io.hadron.proto.wire.PromoteResponse;
 import io.hadron.proto.wire.RebalanceRequest;
 import io.hadron.proto.wire.RebalanceResponse;
 import io.hadron.proto.wire.RecoverRequest;
@@ -102,6 +104,13 @@ public final class AdminOperations {
                     (node, call) ->
                             node.accessChanges.inForce(
                                     call.connection().admissions(), node.changes.delete(call)));
+
+    public static final Unary<PromoteRequest, PromoteResponse> PROMOTE =
+            TABLE.blocking(
+                    "PROMOTE",
+                    PromoteRequest.parser(),
+                    _ -> CLUSTER_ADMIN,
+                    (node, call) -> node.promotions.promote(call.request()));
 
     public static final Unary<GetRequest, GetResponse> GET =
             TABLE.blocking(

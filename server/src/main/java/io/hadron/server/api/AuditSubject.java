@@ -16,6 +16,7 @@ import io.hadron.proto.wire.NodeModeRequest;
 import io.hadron.proto.wire.NodeRemoveRequest;
 import io.hadron.proto.wire.NodeSetRequest;
 import io.hadron.proto.wire.PipelineOrderRequest;
+import io.hadron.proto.wire.PromoteRequest;
 import io.hadron.proto.wire.RecoverRequest;
 import io.hadron.proto.wire.Start;
 import io.hadron.proto.wire.TokenCreateRequest;
@@ -46,6 +47,10 @@ record AuditSubject(List<String> objects, String detail) {
             case ChangeSet changes ->
                     new AuditSubject(
                             changes.deletes().stream().map(ObjectRef::toString).toList(), "");
+            case PromoteRequest promote ->
+                    new AuditSubject(
+                            PromotionAnswers.names(promote, view),
+                            promote.getAcceptLoss() ? "accepts loss" : "");
             case NodeModeRequest mode -> one("Node/" + mode.getNode(), mode.getMode());
             case NodeSetRequest set ->
                     one("Node/" + set.getNode(), new TreeMap<>(set.getPropertiesMap()).toString());

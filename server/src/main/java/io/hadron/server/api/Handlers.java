@@ -42,6 +42,7 @@ final class Handlers {
     final ClusterAnswers cluster;
     final SchemaAnswers schema;
     final ChangeAnswers changes;
+    final PromotionAnswers promotions;
     final GroupAnswers groups;
     final KafkaGroupHost kafkaGroups;
     final LinkAccess links;
@@ -101,6 +102,7 @@ final class Handlers {
                         groups,
                         config.security().mode());
         this.changes = new ChangeAnswers(schema, commands, fresh, new CheckedChanges());
+        this.promotions = new PromotionAnswers(commands, watch);
         this.producerIds = new ProducerIds(commands);
         this.auth = new AuthParts(config, node, metadata);
         this.accessChanges = new AccessChanges(node, metadata, watch, config.security());

@@ -15,6 +15,7 @@ import io.hadron.core.model.BuiltInRoles;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Owned;
@@ -34,6 +35,7 @@ import io.hadron.proto.wire.GetRequest;
 import io.hadron.proto.wire.GetResponse;
 import io.hadron.proto.wire.ObjectInfo;
 import io.hadron.server.api.access.Guard;
+import io.hadron.server.audit.JsonText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers requests that read or change the schema. */
 final class SchemaAnswers {
@@ -300,6 +303,20 @@ final class SchemaAnswers {
                 : "";
     }
 
+    /** The facts about a present or former mirror that its document lacks. */
+    private static @Nullable JsonText facts(SchemaObject.StreamInfo stream) {
+        if (stream.spec().mirror() instanceof MirrorSpec.Linked) {
+            return new JsonText()
+                    .put("partitions", stream.spec().partitions())
+                    .put("maxRecordBytes", stream.spec().maxRecordSize().bytes());
+        }
+        return switch (stream.copy().promotedFrom()) {
+            case null -> null;
+            case MirrorSpec.Linked source -> new JsonText().put("promotedFrom", source.link());
+            case MirrorSpec.Restored(String tag) -> new JsonText().put("restoredFrom", tag);
+        };
+    }
+
     private static ObjectInfo info(SchemaObject object) {
         Managed managed = object.meta().managed();
         return ObjectInfo.newBuilder()
@@ -307,7 +324,11 @@ final class SchemaAnswers {
                 .setId(BuiltInRoles.contains(object.ref()) ? 0 : object.id().value())
                 .setRevision(object.meta().revision())
                 .setYaml(DdlRenderer.yaml(object))
-                .setJson(times(object))
+                .setJson(
+                        object instanceof SchemaObject.StreamInfo stream
+                                        && facts(stream) instanceof JsonText json
+                                ? json.toString()
+                                : times(object))
                 .setBranch(managed == null ? "" : managed.branch())
                 .setBranchRevision(managed == null ? 0 : managed.revision())
                 .build();

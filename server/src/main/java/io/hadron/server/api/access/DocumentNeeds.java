@@ -1,7 +1,9 @@
 package io.hadron.server.api.access;
 
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
@@ -25,7 +27,10 @@ final class DocumentNeeds {
             case DesiredObject.DesiredGroup group -> {
                 QualifiedName stream = group.name().sibling(group.spec().stream());
                 Needs member = Needs.object(Right.GROUPS, group.ref()).and(consume(stream));
-                needs.add(Needs.isForAdmins(group.ref()) ? change : member.or(change));
+                needs.add(
+                        Needs.isForAdmins(group.ref()) || group.spec().mirror()
+                                ? change
+                                : member.or(change));
                 // A group shows the metadata of its stream.
                 needs.add(Needs.object(Right.VIEW, ObjectRef.stream(stream)));
                 add(needs, group.name(), group.spec());
@@ -44,6 +49,17 @@ final class DocumentNeeds {
                     needs.add(change);
         }
         return new Needs.All(needs);
+    }
+
+    /**
+     * Returns true if the document gives a stream a new origin. That takes an admin, since a link's
+     * token may read more than the author may.
+     */
+    static boolean choosesSource(MetadataView view, DesiredObject document) {
+        return document instanceof DesiredObject.DesiredStream wish
+                && wish.wish().mirror() instanceof MirrorSpec origin
+                && !(view.stream(wish.name()) instanceof SchemaObject.StreamInfo now
+                        && origin.equals(now.spec().mirror()));
     }
 
     /** The further needs if the object exists. */

@@ -142,6 +142,9 @@ public final class Guard {
 
     private @Nullable Failure document(DesiredObject document) {
         Failure refusal = refusal(DocumentNeeds.of(document));
+        if (refusal == null && DocumentNeeds.choosesSource(metadata.get(), document)) {
+            return refusal(Needs.object(Right.CLUSTER_ADMIN, document.ref()));
+        }
         if (refusal == null
                 && document instanceof DesiredObject.DesiredWork work
                 && work.spec().kind() == Kind.ACCOUNT) {

@@ -1,0 +1,70 @@
+package io.hadron.server.api;
+
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.document.AppliedChange;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.Range;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.PromoteRequest;
+import io.hadron.proto.wire.PromoteResponse;
+import io.hadron.proto.wire.PromotedMirror;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Promotes mirrors. The caller has compared them with their source. */
+final class PromotionAnswers {
+    private final Commands commands;
+    private final ServingWatch serving;
+
+    PromotionAnswers(Commands commands, ServingWatch serving) {
+        this.commands = commands;
+        this.serving = serving;
+    }
+
+    /** Waits a moment until the new terms serve. */
+    PromoteResponse promote(PromoteRequest request) throws RequestFailure, InterruptedException {
+        MetadataOutcome outcome = commands.send(command(request));
+        if (outcome instanceof MetadataOutcome.Rejected rejected) {
+            throw SchemaWire.rejected(rejected.problems());
+        }
+        var applied = (MetadataOutcome.ChangeSetApplied) outcome;
+        serving.await(
+                applied.changes().stream().map(AppliedChange::ref).toList(), applied.version());
+        return PromoteResponse.newBuilder().setVersion(applied.version()).build();
+    }
+
+    private static MirrorCommand command(PromoteRequest request) throws RequestFailure {
+        try {
+            Range.check("streams", request.getStreamsCount(), 1, MetadataCommand.MAX_BATCH);
+            Range.check(
+                    "ends",
+                    request.getStreamsList().stream().mapToLong(PromotedMirror::getEndsCount).sum(),
+                    0,
+                    MirrorCommand.Promote.MAX_ENDS);
+            List<MirrorCommand.Promoted> mirrors = new ArrayList<>();
+            for (PromotedMirror mirror : request.getStreamsList()) {
+                mirrors.add(
+                        new MirrorCommand.Promoted(
+                                new ObjectId(mirror.getId()),
+                                mirror.getRevision(),
+                                mirror.getEndsList()));
+            }
+            return new MirrorCommand.Promote(
+                    mirrors, request.getAcceptLoss(), System.currentTimeMillis());
+        } catch (IllegalArgumentException e) {
+            throw new RequestFailure(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    static List<String> names(PromoteRequest request, MetadataView view) {
+        return request.getStreamsList().stream()
+                .map(mirror ->
+                        mirror.getId() < 1 ? null : view.stream(new ObjectId(mirror.getId())))
+                .map(stream -> stream == null ? "Stream/?" : stream.ref().toString())
+                .distinct()
+                .toList();
+    }
+}
