@@ -10,6 +10,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
 import io.hadron.control.transaction.TransactionController;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.Tombstone;
@@ -49,7 +50,12 @@ final class ReplicaLifecycle {
     /**
      * A designation on its way to a shard. The group is opened only if it is needed on this node.
      */
-    record Told(ControlGroup group, StreamInfo stream, Shard shard, boolean needed) {}
+    record Told(ControlGroup group, StreamInfo stream, Shard shard, boolean needed) {
+        /** Group and stream are of one version of the metadata, and a promotion starts a term. */
+        boolean isMarked() {
+            return group.kind() == ControlGroupKind.SPC && stream.spec().isMirror();
+        }
+    }
 
     ReplicaLifecycle(
             Partitions partitions,
@@ -91,7 +97,8 @@ final class ReplicaLifecycle {
                             new ReplicaSet(group.replicas()),
                             group.establishedTerm(),
                             new ReplicaSet(group.establishedReplicas()),
-                            new ReplicaSet(group.learners()));
+                            new ReplicaSet(group.learners()),
+                            told.isMarked());
             if (log.isToBeDropped(designation)) {
                 beginAnew(told);
             } else {
