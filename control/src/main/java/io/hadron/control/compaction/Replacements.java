@@ -50,10 +50,12 @@ final class Replacements {
         }
     }
 
-    /** Term starts are never removed, so a gap stays within its term. */
+    /** A gap stays within its term. In a mirror, no batch separates two terms. */
     void remove(BatchView batch) {
         if (!removed.isEmpty()
-                && batch.nextOffset() - removed.getFirst().baseOffset() > GapBatch.MOST_OFFSETS) {
+                && (batch.leaderEpoch() != removed.getFirst().leaderEpoch()
+                        || batch.nextOffset() - removed.getFirst().baseOffset()
+                                > GapBatch.MOST_OFFSETS)) {
             closeGap();
         }
         removed.add(batch);

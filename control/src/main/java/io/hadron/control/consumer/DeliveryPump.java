@@ -205,7 +205,7 @@ final class DeliveryPump {
 
     /** A plan is as wide as the credit, and most offsets of a compacted stream may be empty. */
     private boolean widens(DeliveryPlan plan) {
-        return plan.fresh() && partition.spec().retention().compact();
+        return plan.fresh() && partition.visible().isSparse();
     }
 
     private void pause() {

@@ -24,7 +24,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
     private static final int NAMED_KEYS = 3;
 
     public void explain(long offset, boolean withKey, Reply<ExplainResponse> reply) {
-        if (!controller.partition().spec().retention().compact()) {
+        if (!controller.partition().visible().isSparse()) {
             explainKept(offset, withKey, reply);
             return;
         }

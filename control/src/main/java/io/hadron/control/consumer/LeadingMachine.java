@@ -192,7 +192,7 @@ final class LeadingMachine {
     boolean deliver(DeliveryPlan plan, DeliverySelection selection) {
         ConsumerStep step;
         try {
-            stored.machine().compacted(partition.spec().retention().compact());
+            stored.machine().compacted(partition.visible().isSparse());
             step =
                     stored.machine()
                             .deliver(plan, selection.records(), selection.readTo(), clock.millis());

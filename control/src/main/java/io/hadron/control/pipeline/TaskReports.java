@@ -3,6 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.CompactedWrites;
+import io.hadron.control.stream.MirrorWrites;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StageSpec;
@@ -259,6 +260,7 @@ final class TaskReports {
                     ErrorCode.UNKNOWN_STREAM,
                     what + " goes to " + declared.stream() + ", which was deleted");
         }
+        refuse(what, MirrorWrites.refusal(stream.name(), stream.spec()));
         refuse(what, CompactedWrites.refusal(output.bytes(), stream.name(), stream.spec()));
         long limit = Math.min(PipelineLimits.RECORD_BYTES, stream.spec().maxRecordSize().bytes());
         if (output.bytes().remaining() > limit / MOST_COUNTED

@@ -2,6 +2,7 @@ package io.hadron.control.stream;
 
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
+import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AckResult;
 import io.hadron.core.partition.AckTracker;
 import io.hadron.core.partition.AppendOutcome;
@@ -15,6 +16,7 @@ import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Outcome;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,12 @@ final class Admission {
     }
 
     void admit(ProduceCall call) {
+        Failure readOnly = partition.isServing() ? MirrorWrites.refusal(partition) : null;
+        if (readOnly != null) {
+            call.release().run();
+            call.answer().failed(readOnly);
+            return;
+        }
         KafkaParticipant kafka;
         try {
             kafka = call.batch().isKafkaIntent() ? partition.kafka() : null;
@@ -214,6 +222,15 @@ final class Admission {
                 call.deadlineNanos(partition.shard().nanoTime()),
                 ticket,
                 this::answer);
+        scheduleExpiry();
+    }
+
+    /** Answers when the log is committed up to an offset. */
+    void awaitCommit(long end, int timeoutMs, ProduceAnswer answer) {
+        Ticket ticket = new Ticket(answer, end, false, null);
+
+        long deadline = partition.shard().nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        acks.await(AckLevel.MAJORITY, end, deadline, ticket, this::answer);
         scheduleExpiry();
     }
 

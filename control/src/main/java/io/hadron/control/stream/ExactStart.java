@@ -31,8 +31,10 @@ public final class ExactStart implements PartitionReader {
 
     /** Answers with the new first offset, which stops at an open transaction. */
     public static void raise(StreamController partition, long offset, Reply<Long> reply) {
-        if (!partition.isServing()) {
-            reply.fail(partition.notServing());
+        Failure refusal =
+                partition.isServing() ? MirrorWrites.refusal(partition) : partition.notServing();
+        if (refusal != null) {
+            reply.fail(refusal);
             return;
         }
         long start = Math.min(offset, new KafkaOffsets(partition).lastStable());

@@ -78,9 +78,12 @@ public final class IdState {
     }
 
     BatchIds idsOf(BatchView batch) {
-        BatchIds ids = new BatchIds(batch.recordCount());
+        BatchIds ids = new BatchIds(batch.lastOffsetDelta() + 1);
         BatchReader records = BatchRecords.open(batch);
-        while (records.next()) {
+        for (long offset = batch.baseOffset(); records.next(); offset++) {
+            for (; offset < records.record().offset(); offset++) {
+                ids.add(null, 0); // the source of a mirror has thinned the batch
+            }
             ids.add(
                     parse(records.record().header(ReservedHeaders.ID)),
                     records.record().timestamp());

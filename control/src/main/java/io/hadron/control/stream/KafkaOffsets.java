@@ -25,7 +25,7 @@ public record KafkaOffsets(StreamController partition) {
     /** The committed end without trailing term starts, so that a fail-over makes no lag. */
     public long highWatermark() {
         ReplicaLog log = partition.log();
-        return Math.max(start(), log.terms().beforeStarts(log.committedEnd()));
+        return Math.max(start(), partition.visible().beforeStarts(log.committedEnd()));
     }
 
     /** The first open intent. The first undecided one would fall back after a fail-over. */

@@ -137,7 +137,8 @@ public final class KafkaParticipant {
 
     private void end(Order order) {
         long producerId = order.marker().producer().id();
-        if (!memberships.end(order.marker())) {
+        // A mirror has no intent, and no offset for a marker.
+        if (MirrorWrites.refusal(partition) != null || !memberships.end(order.marker())) {
             confirm(order);
         } else if (!appended.contains(producerId)
                 && handedOver.putIfAbsent(producerId, order) == null) {

@@ -159,15 +159,15 @@ final class PartitionParticipant {
         List<Confirmation> due = List.copyOf(confirmations);
         verdicts.clear();
         confirmations.clear();
-        partition
-                .transactions()
-                .append(
-                        new Marker(kept, dropped),
-                        clock.wallMs(),
-                        () ->
-                                due.forEach(each ->
-                                        outbox.to(each.controller(), 0)
-                                                .addDone(each.transaction())));
+        Runnable confirm =
+                () ->
+                        due.forEach(each ->
+                                outbox.to(each.controller(), 0).addDone(each.transaction()));
+        if (MirrorWrites.refusal(partition) != null) {
+            confirm.run(); // a mirror has no intent, and no offset for a marker
+        } else {
+            partition.transactions().append(new Marker(kept, dropped), clock.wallMs(), confirm);
+        }
     }
 
     /**

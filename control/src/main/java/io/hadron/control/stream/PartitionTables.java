@@ -12,6 +12,8 @@ import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ProducerRecord;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.ControlBatch;
+import io.hadron.proto.batch.Landmark;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,9 @@ final class PartitionTables {
     private final BatchView view = new BatchView();
     private TransactionState transactions;
     private @Nullable IdState ids;
+
+    /** Null unless the log has held copied batches. */
+    private @Nullable CopyTables copy;
 
     /** Null until it is needed: most streams are not compacted. */
     private volatile @Nullable Compaction compaction;
@@ -60,7 +65,8 @@ final class PartitionTables {
             byte[] marks = LogCleaning.marksIn(state);
             compaction = marks == null ? null : new Compaction(partition, clock, marks);
             loadIds(state);
-            producers.load(state, machine, transactions, ids, clock.millis());
+            copy = CopyTables.load(log, transactions.intents(), state);
+            producers.load(state, machine, transactions, ids, this::followCopy, clock.millis());
         } catch (InvariantViolation | IllegalArgumentException | HeapOverfilledException e) {
             log.unreadable(e);
         }
@@ -111,11 +117,32 @@ final class PartitionTables {
         }
     }
 
-    void replicated(StoredBatch batch) {
-        transactions.logged(view.wrap(batch.payload().bytes(), 0));
-        if (ids != null) {
-            ids.logged(view, clock.wallMs());
+    @Nullable CopyTables copy() {
+        return copy;
+    }
+
+    /** A new replica of a promoted mirror recognizes the copy by its first batch. */
+    private void followCopy(BatchView batch) {
+        boolean mirror = partition.spec().isMirror();
+        if (copy == null && (mirror || Landmark.isType(ControlBatch.typeOf(batch)))) {
+            copy = new CopyTables(log, transactions.intents());
         }
+        if (copy != null) {
+            copy.logged(batch, mirror);
+        }
+    }
+
+    /** Registers a batch that no producer has sent to this replica. */
+    void logged(BatchView batch) {
+        transactions.logged(batch);
+        followCopy(batch);
+        if (ids != null) {
+            ids.logged(batch, clock.wallMs());
+        }
+    }
+
+    void replicated(StoredBatch batch) {
+        logged(view.wrap(batch.payload().bytes(), 0));
         if (!batch.control()) {
             machine.logged(ProducerState.info(view), batch.baseOffset());
         }
@@ -124,6 +151,9 @@ final class PartitionTables {
     void committed(long end) {
         machine.committed(end, clock.millis());
         transactions.committed(end);
+        if (copy != null) {
+            copy.committed(end);
+        }
         if (machine.checkpointDue()) {
             expireIds();
             checkpoint();
@@ -140,6 +170,9 @@ final class PartitionTables {
     void cut(long newEnd) {
         machine.cut(newEnd);
         transactions.cut(newEnd);
+        if (copy != null) {
+            copy.cut(newEnd);
+        }
         if (ids != null) {
             ids.cut(newEnd);
         }
@@ -150,6 +183,7 @@ final class PartitionTables {
         ProducerState.restore(machine, state, clock.millis());
         transactions =
                 new TransactionState(partition.place(), log, state, false, clock, this::decided);
+        copy = CopyTables.load(log, transactions.intents(), state);
         loadIds(state);
     }
 
@@ -176,13 +210,16 @@ final class PartitionTables {
 
     /** The log must be kept from this offset on, because no checkpoint can cover it yet. */
     long neededFrom() {
-        return ids == null ? transactions.neededFrom() : transactions.appliedEnd();
+        return ids == null && copy == null ? transactions.neededFrom() : transactions.appliedEnd();
     }
 
     void checkpoint() {
         if (machine.hasUnstored() || (ids != null && ids.index().hasUnstored())) {
             producers.store(machine.checkpoint());
             transactions.store();
+            if (copy != null) {
+                copy.store();
+            }
             if (ids != null) {
                 ids.index().store();
             }

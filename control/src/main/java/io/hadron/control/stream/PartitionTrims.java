@@ -105,7 +105,7 @@ final class PartitionTrims {
             // A Kafka consumer with all records stands before these term starts, and must stay in
             // range.
             boolean topic = !partition.place().name().namespace().equals(NamespaceName.SYSTEM);
-            trimTo(topic ? partition.log().terms().beforeStarts(mark) : mark);
+            trimTo(topic ? partition.visible().beforeStarts(mark) : mark);
             partition.watchers().wake();
         }
     }

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,6 +113,7 @@ final class ProducerState {
             PartitionMachine machine,
             TransactionState transactions,
             @Nullable IdState ids,
+            Consumer<BatchView> copy,
             long nowMs) {
         restore(machine, state, nowMs);
         long applied = applied(state);
@@ -137,6 +139,7 @@ final class ProducerState {
             }
             for (StoredBatch batch : found) {
                 transactions.logged(view.wrap(batch.payload().bytes(), 0));
+                copy.accept(view);
                 if (ids != null) {
                     ids.logged(view, nowMs);
                 }

@@ -97,6 +97,10 @@ public final class StreamController implements LogListener {
         }
     }
 
+    public Imports imports() {
+        return new Imports(this, machine, admission);
+    }
+
     /**
      * Explains why the partition cannot serve a request now, and names the leader if it is another
      * node. The request was not carried out. Thread-safe.

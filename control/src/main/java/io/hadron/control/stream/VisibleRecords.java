@@ -36,7 +36,7 @@ public record VisibleRecords(StreamController partition) {
      * compacted part it may count too few: only the total of its records is known.
      */
     public long hiddenFrom(long offset) {
-        long clean = compactedTo();
+        long clean = cleanMark();
         if (offset >= clean) {
             return markedFrom(offset);
         }
@@ -51,13 +51,50 @@ public record VisibleRecords(StreamController partition) {
         return Math.min(to - from, end - from - (hiddenFrom(from) - hiddenFrom(end)));
     }
 
-    /** Returns the end of the compacted part; 0 = there is none. */
+    /**
+     * Returns the end of the part that this replica or its source has compacted; 0 = there is none.
+     */
     public long compactedTo() {
+        CopyTables copy = partition.tables().copy();
+        return Math.max(cleanMark(), copy == null ? 0 : copy.spans().exactFrom());
+    }
+
+    /** Whether the log may hold wide gaps and thinned batches. */
+    public boolean isSparse() {
+        return partition.spec().retention().compact() || partition.tables().copy() != null;
+    }
+
+    /** Moves an end back over the term starts before it, those of a source included. */
+    long beforeStarts(long end) {
+        CopyTables copy = partition.tables().copy();
+        long offset = partition.log().terms().beforeStarts(end);
+        while (copy != null && offset > 0 && copy.starts().contains(offset - 1)) {
+            offset--;
+        }
+        return offset;
+    }
+
+    /** Counts the committed term starts from an offset on, those of a source included. */
+    long startsFrom(long offset) {
+        CopyTables copy = partition.tables().copy();
+        return partition.log().controlOffsetsFrom(offset)
+                + (copy == null ? 0 : copy.starts().countFrom(offset));
+    }
+
+    /** The first offset that may be served. */
+    long first() {
+        return Math.max(partition.log().lowMark(), partition.intents().floor());
+    }
+
+    private long cleanMark() {
         return partition.spec().retention().compact() ? partition.compaction().compactedTo() : 0;
     }
 
     private long markedFrom(long offset) {
-        return partition.log().controlOffsetsFrom(offset) + partition.intents().hiddenFrom(offset);
+        CopyTables copy = partition.tables().copy();
+        return partition.log().controlOffsetsFrom(offset)
+                + partition.intents().hiddenFrom(offset)
+                + (copy == null ? 0 : copy.spans().countFrom(offset));
     }
 
     /** The number of transactions that this leader has held for more than a minute. Thread-safe. */

@@ -109,8 +109,8 @@ public final class ConsumerMachine {
     }
 
     /**
-     * Sets whether the stream has key compaction. A first delivery may then reach beyond its plan,
-     * with at most as many records as the plan has offsets.
+     * Sets whether the log has key compaction, or copied gaps. A first delivery may then reach
+     * beyond its plan, with at most as many records as the plan has offsets.
      */
     public void compacted(boolean thinned) {
         compacted = thinned;

@@ -120,6 +120,11 @@ public final class IntentTable {
         kafkaStartChanged = true;
     }
 
+    /** Counts the offsets of a copied control batch as markers. */
+    public void hide(long from, long to) {
+        markers.add(from, to);
+    }
+
     /** Kafka's consumers must not begin below this offset, which may lie inside a batch. */
     public long kafkaStart() {
         return kafkaStart;

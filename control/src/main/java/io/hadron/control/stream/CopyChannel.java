@@ -1,0 +1,242 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Feed;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.cluster.planner.SystemStreams;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.Continuity;
+import io.hadron.proto.wire.CopyOpenRequest;
+import io.hadron.proto.wire.CopyOpened;
+import io.hadron.proto.wire.CopyPush;
+import io.hadron.proto.wire.Failure;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Pushes a partition to a copy during one term, after the check of the copy's proof. Shard thread
+ * only, except the constructor.
+ */
+public final class CopyChannel implements PartitionReader {
+    private static final long RETRY_MS = 50;
+    private static final long BEAT_MS = 1_000;
+    private static final int PUSH_BYTES = 1 << 20;
+    private static final int LARGEST_WINDOW = 32 << 20;
+    private static final long MAX_PENDING_BYTES = 4L << 20;
+
+    private final StreamController partition;
+    private final Feed<CopyOpened, CopyPush> feed;
+    private final CopyWindow window;
+    private final TermCheck terms;
+    private final Continuity proof;
+    private final CopyCursor cursor;
+    private final int windowBytes;
+    private final int stepBytes;
+    private final Runnable wake;
+    private final Runnable granted;
+    private long term;
+
+    /** The part of the window that a read takes; more than a step before a large batch. */
+    private long claim;
+
+    private int readBytes;
+    private long unreturned;
+
+    /** Whether exactly one callback is due that will resume the channel. */
+    private boolean waiting = true;
+
+    private boolean pumping;
+    private boolean open;
+    private boolean closed;
+
+    /**
+     * Prepares the channel.
+     *
+     * @throws IllegalArgumentException if the request is malformed
+     */
+    public CopyChannel(
+            StreamController partition,
+            CopyOpenRequest request,
+            Feed<CopyOpened, CopyPush> feed,
+            CopyWindow window,
+            TermCheck terms) {
+        this.partition = partition;
+        this.feed = feed;
+        this.window = window;
+        this.terms = terms;
+        this.proof = Continuity.decode(request.getProof().toByteArray());
+        this.cursor = new CopyCursor(partition, request, proof);
+        this.windowBytes =
+                request.getWindowBytes() <= 0
+                        ? LARGEST_WINDOW
+                        : Math.clamp(request.getWindowBytes(), 2, LARGEST_WINDOW);
+        this.stepBytes = Math.min(PUSH_BYTES, windowBytes / 2);
+        this.claim = stepBytes;
+        this.wake = () -> partition.shard().execute(this::dataArrived);
+        this.granted = () -> partition.shard().execute(this::read);
+    }
+
+    /** Checks the proof, answers the request that opened the channel, and starts to push. */
+    public void start() {
+        term = partition.log().term();
+        if (isInTerm()) {
+            new ContinuityCheck(partition, proof, Reply.of(this::checked, this::failed))
+                    .start(terms);
+        }
+    }
+
+    private void checked(String unproven) {
+        if (mayPush()) {
+            open = true;
+            feed.opened(CopyOpened.newBuilder().setUnproven(unproven).build());
+            beat();
+            dataArrived();
+        }
+    }
+
+    /** Takes back the bytes of pushes that the copy has stored. */
+    public void grant(long bytes) {
+        long returned = Math.clamp(bytes, 0, unreturned);
+        unreturned -= returned;
+        window.giveBack(returned);
+        pump();
+    }
+
+    /** Stops pushing, because the client closed the channel or disconnected. */
+    public void close() {
+        if (open) {
+            stop();
+        } else {
+            failed(Failures.of(ErrorCode.UNKNOWN_CHANNEL, "closed before it was open"));
+        }
+    }
+
+    private void stop() {
+        closed = true;
+        partition.watchers().stopWaiting(this);
+        window.withdraw(granted);
+        grant(unreturned);
+    }
+
+    @Override
+    public void failed(Failure failure) {
+        if (!closed) {
+            stop();
+            feed.end(failure);
+        }
+    }
+
+    private boolean isInTerm() {
+        if (!closed && !(partition.isServing() && partition.log().term() == term)) {
+            failed(partition.notServing());
+        }
+        return !closed;
+    }
+
+    private boolean mayPush() {
+        Failure stale = isInTerm() ? cursor.staleness() : null;
+        if (stale != null) {
+            failed(stale);
+        }
+        return !closed;
+    }
+
+    /** All channels beat at the full second, so their pushes share a turn and a write. */
+    private void beat() {
+        if (mayPush()) {
+            if (feed.pendingBytes() <= MAX_PENDING_BYTES) {
+                feed.push(cursor.pass(cursor.nothing()), List.of());
+            }
+            long nowMs = TimeUnit.NANOSECONDS.toMillis(partition.shard().nanoTime());
+            partition.shard().schedule(BEAT_MS - Math.floorMod(nowMs, BEAT_MS), this::beat);
+        }
+    }
+
+    @Override
+    public void dataArrived() {
+        waiting = false;
+        pump();
+    }
+
+    private void pump() {
+        if (pumping) {
+            return;
+        }
+        pumping = true;
+        while (!waiting && unreturned < windowBytes / 2 && mayPush()) {
+            waiting = true;
+            if (!cursor.hasMore()) {
+                partition.watchers().awaitData(this);
+            } else if (feed.pendingBytes() > MAX_PENDING_BYTES) {
+                feed.onWritable(wake);
+            } else if (cursor.isInLoss()) {
+                waiting = false;
+                push(cursor.overLoss());
+            } else {
+                readBytes = (int) Math.min(stepBytes, feed.quotaBytes(wake));
+                if (readBytes > 0 && window.take(claim, windowBytes, granted)) {
+                    read();
+                }
+            }
+        }
+        pumping = false;
+    }
+
+    private void read() {
+        if (isInTerm()) {
+            cursor.read(readBytes, this::found);
+        } else {
+            window.giveBack(claim);
+        }
+    }
+
+    private void found(ReadResult result) {
+        long claimed = claim;
+        waiting = false;
+        switch (result) {
+            case ReadResult.Batches(List<StoredBatch> batches) when !batches.isEmpty() -> {
+                // A trim during the read may have forgotten which batches were rolled back.
+                if (mayPush() && !cursor.isInLoss()) {
+                    offer(cursor.over(batches));
+                }
+                batches.forEach(batch -> batch.payload().release());
+            }
+            case ReadResult.Batches _, ReadResult.Overloaded _, ReadResult.BelowLowMark _ -> {
+                waiting = true;
+                partition.shard().schedule(RETRY_MS, this::dataArrived);
+            }
+            case ReadResult.Damaged(long offset, String what) ->
+                    failed(
+                            Failures.of(
+                                    ErrorCode.STORAGE_DAMAGED,
+                                    partition.place() + " at offset " + offset + ": " + what));
+        }
+        window.giveBack(claimed);
+        pump();
+    }
+
+    private void offer(CopyCursor.Step step) {
+        if (step.batches().isEmpty()) {
+            failed(cursor.misfit());
+        } else if (step.bytes() > 2 * claim) {
+            claim = step.bytes();
+            step.batches().forEach(Payload::release);
+        } else {
+            claim = Math.max(stepBytes, step.bytes());
+            push(step);
+        }
+    }
+
+    private void push(CopyCursor.Step step) {
+        long bytes = step.bytes();
+        unreturned += bytes;
+        window.giveBack(-bytes);
+        if (!SystemStreams.contains(partition.place().name())) {
+            partition.traffic().delivered(partition.place().stream(), step.records(), bytes);
+        }
+        feed.push(cursor.pass(step), step.batches());
+    }
+}

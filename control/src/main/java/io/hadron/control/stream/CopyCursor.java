@@ -1,0 +1,192 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.log.ReadResult;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.control.shard.StoredBatch;
+import io.hadron.core.compaction.Marks;
+import io.hadron.core.partition.IntentTable;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.Continuity;
+import io.hadron.proto.batch.ControlBatch;
+import io.hadron.proto.batch.CopiedBatches;
+import io.hadron.proto.batch.GapBatch;
+import io.hadron.proto.batch.Landmark;
+import io.hadron.proto.wire.CopyOpenRequest;
+import io.hadron.proto.wire.CopyPush;
+import io.hadron.proto.wire.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The position of a copy in its source's log. Chooses the batches that the copy gets. Shard thread
+ * only.
+ */
+final class CopyCursor {
+    private static final int MOST_GAPS = 1_024;
+
+    /** The batches of one push, each with a reference. */
+    record Step(List<Payload> batches, long next, long records) {
+        long bytes() {
+            return batches.stream().mapToLong(Payload::size).sum();
+        }
+    }
+
+    private final StreamController partition;
+    private final boolean passesUndecided;
+    private final long until;
+    private long cleanEnd;
+    private long lostEnd;
+    private long next;
+
+    /**
+     * @throws IllegalArgumentException if the request begins beyond the proof
+     */
+    CopyCursor(StreamController partition, CopyOpenRequest request, Continuity proof) {
+        this.partition = partition;
+        this.passesUndecided = request.getPassesUndecided();
+        this.until = request.hasUntil() ? request.getUntil() : Long.MAX_VALUE;
+        this.next = request.hasFrom() ? request.getFrom() : proof.end();
+        this.cleanEnd = proof.cleanEnd();
+        this.lostEnd = next == 0 ? 0 : proof.lostEnd();
+        if (next < 0 || next > proof.end()) {
+            throw new IllegalArgumentException(
+                    "offset " + next + " lies outside the copy, which ends at " + proof.end());
+        }
+    }
+
+    boolean hasMore() {
+        return next < Math.min(until, isInLoss() ? partition.log().committedEnd() : readableEnd());
+    }
+
+    private long readableEnd() {
+        return passesUndecided
+                ? partition.log().committedEnd()
+                : partition.visible().readableEnd(next);
+    }
+
+    /** A loss that the copy has recorded stays one, even if this leader has trimmed less. */
+    boolean isInLoss() {
+        return next < Math.max(lostEnd, partition.visible().first());
+    }
+
+    void read(int maxBytes, Consumer<ReadResult> then) {
+        noteBeginning();
+        boolean _ = partition.read(next, readableEnd(), maxBytes, then);
+    }
+
+    private void noteBeginning() {
+        if (next == 0) {
+            cleanEnd = commonMark();
+        }
+    }
+
+    /** Returns the batches that stand for deleted offsets. They must be pushed. */
+    Step overLoss() {
+        noteBeginning();
+        List<Payload> batches = new ArrayList<>();
+        long last = Math.min(until, partition.log().committedEnd());
+        long at = next;
+        if (at >= lostEnd) {
+            lostEnd = Math.min(last, partition.visible().first());
+            batches.add(landmark(ControlBatch.LOST, lostEnd, at++, 0));
+        }
+        long end = Math.min(last, lostEnd);
+        while (at < end && batches.size() < MOST_GAPS) {
+            long to = Math.min(end, at + GapBatch.MOST_OFFSETS);
+            batches.add(new HeapPayload(CopiedBatches.gap(at, to, 0)));
+            at = to;
+        }
+        return new Step(batches, at, 0);
+    }
+
+    /** Converts the batches of a read, up to the first one that lies across an end of the copy. */
+    Step over(List<StoredBatch> found) {
+        List<Payload> batches = new ArrayList<>(found.size());
+        IntentTable intents = partition.intents();
+        long at = next;
+        long records = 0;
+        for (StoredBatch batch : found) {
+            if (at >= until) {
+                break;
+            }
+            long end = Math.min(until, batch.lastOffset() + 1);
+            Landmark landmark = batch.control() ? Landmark.of(BatchRecords.view(batch)) : null;
+            int count = BatchRecords.count(batch);
+            if (landmark != null) {
+                batches.add(landmark(landmark.type(), landmark.number(), at, batch.maxTimestamp()));
+            } else if (count == 0 || intents.isDropped(at) || intents.undecidedAt(at) != null) {
+                batches.add(new HeapPayload(CopiedBatches.gap(at, end, batch.maxTimestamp())));
+            } else if (batch.baseOffset() == at && end > batch.lastOffset()) {
+                batches.add(batch.payload().retain());
+                records += count;
+            } else {
+                break;
+            }
+            at = end;
+        }
+        return new Step(batches, at, records);
+    }
+
+    private Payload landmark(short type, long number, long offset, long timestamp) {
+        return new HeapPayload(
+                new Landmark(type, number, offset == 0 ? cleanEnd : 0).at(offset, timestamp));
+    }
+
+    Step nothing() {
+        return new Step(List.of(), next, 0);
+    }
+
+    /** Moves behind a step, and returns the header of its push. */
+    CopyPush pass(Step step) {
+        long from = next;
+        next = step.next;
+        return CopyPush.newBuilder()
+                .setOffset(from)
+                .setNext(next)
+                .setLowMark(partition.visible().first())
+                .setDecidedEnd(partition.visible().readableEnd(next))
+                .setCommittedEnd(partition.log().committedEnd())
+                .setCommonMark(commonMark())
+                .setPurgeMark(marks().purge())
+                .setTerm(partition.log().term())
+                .build();
+    }
+
+    /** Returns a failure if the copy may hold a value whose tombstone is gone, or null. */
+    @Nullable Failure staleness() {
+        long purge = marks().purge();
+        return next > 0 && next < until && purge > Math.max(next, cleanEnd)
+                ? Failures.of(
+                        ErrorCode.COPY_STALE,
+                        partition.place()
+                                + " has removed the tombstones below offset "
+                                + purge
+                                + ", but its copy ends at "
+                                + next)
+                : null;
+    }
+
+    Failure misfit() {
+        return Failures.of(
+                ErrorCode.COPY_DIVERGED,
+                partition.place()
+                        + " has a batch at offset "
+                        + next
+                        + " that lies across an end of its copy");
+    }
+
+    /** A mirror is as clean as its source was when the copy began. */
+    private long commonMark() {
+        CopyTables copy = partition.tables().copy();
+        return Math.max(marks().common(), copy == null ? 0 : copy.cleanEnd());
+    }
+
+    private Marks marks() {
+        Compaction compaction = partition.tables().compactionOrNull();
+        return compaction == null ? Marks.NONE : compaction.marks();
+    }
+}
