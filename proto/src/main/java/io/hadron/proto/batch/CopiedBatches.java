@@ -18,6 +18,9 @@ public final class CopiedBatches {
     /** Leaves a promoted mirror room for its own records. */
     public static final long LAST_OFFSET = 1L << 60;
 
+    /** Readers allocate memory for each offset of a thinned batch. */
+    private static final int MOST_RECORDS = BatchLimits.defaults().maxRecords();
+
     private CopiedBatches() {}
 
     /**
@@ -54,10 +57,11 @@ public final class CopiedBatches {
 
     private static long check(BatchView batch, long expected) {
         int delta = batch.lastOffsetDelta();
+        int most = batch.isControl() ? GapBatch.MOST_OFFSETS : MOST_RECORDS;
         if (batch.baseOffset() != expected
                 || expected > LAST_OFFSET
                 || delta < 0
-                || delta >= GapBatch.MOST_OFFSETS) {
+                || delta >= most) {
             throw new BatchFormatException(
                     BatchProblem.OFFSET,
                     "offsets "

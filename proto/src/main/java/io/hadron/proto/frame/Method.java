@@ -41,6 +41,10 @@ public enum Method {
     STAGE_OPEN(16),
     /** TaskReportRequest, followed by outputs; TaskReportResponse. */
     STAGE_REPORT(17),
+    /** CopyOpenRequest, CopyOpened. Pushes with CopyPush headers follow. */
+    COPY_OPEN(18),
+    /** ImportRequest, followed by batches; ImportResponse. */
+    IMPORT(19),
 
     /** ChangeRequest, ChangeResponse. The same for APPLY and LINT. */
     PLAN(20),
@@ -214,6 +218,10 @@ public enum Method {
 
     /** Returns true if a publish quota delays these requests. Results of workers never wait. */
     public boolean waitsForQuota() {
-        return this == PRODUCE || this == TX || this == TOPIC_PUBLISH || this == TOPIC_ASK;
+        return this == PRODUCE
+                || this == IMPORT
+                || this == TX
+                || this == TOPIC_PUBLISH
+                || this == TOPIC_ASK;
     }
 }

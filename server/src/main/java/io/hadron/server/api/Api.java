@@ -113,6 +113,10 @@ public final class Api {
         return handlers.links;
     }
 
+    public MirrorImports mirrorImports() {
+        return handlers.imports;
+    }
+
     public SystemStreamUse systemStreams() {
         return handlers.system;
     }

@@ -8,6 +8,7 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchCodec;
+import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.batch.BatchLimits;
 import io.hadron.proto.batch.BatchOrigin;
 import io.hadron.proto.batch.BatchOutcome;
@@ -16,6 +17,7 @@ import io.hadron.proto.batch.BatchSummary;
 import io.hadron.proto.batch.BatchValidator;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
+import io.hadron.proto.batch.CopiedBatches;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.config.LimitsConfig;
 import java.nio.ByteBuffer;
@@ -45,6 +47,7 @@ final class BatchChecks {
         final BatchCodec codec = new BatchCodec();
         final Map<Integer, BatchValidator> byRecordLimit = new HashMap<>();
         final Map<Integer, BatchValidator> foreignByRecordLimit = new HashMap<>();
+        @Nullable BatchValidator copies;
     }
 
     private final LimitsConfig node;
@@ -105,6 +108,29 @@ final class BatchChecks {
                     throw new RequestFailure(
                             codeOf(invalid.problem()), message(invalid, streamRecordBytes));
         };
+    }
+
+    /**
+     * Checks the batches of a copy. Only the node's limits apply: the source may have lowered its
+     * maxRecordSize after it took a record.
+     */
+    void checkCopied(ByteBuffer bytes) throws RequestFailure {
+        Tools own = tools.get();
+        if (own.copies == null) {
+            own.copies = new BatchValidator(own.codec, limits(node.recordBytes()), BatchOrigin.LOG);
+        }
+        switch (own.copies.validateAll(bytes, 0)) {
+            case BatchOutcome.Invalid invalid ->
+                    throw new RequestFailure(
+                            codeOf(invalid.problem()), message(invalid, Integer.MAX_VALUE));
+            case BatchOutcome.Valid _ -> {
+                try {
+                    CopiedBatches.check(bytes);
+                } catch (BatchFormatException e) {
+                    throw new RequestFailure(codeOf(e.problem()), String.valueOf(e.getMessage()));
+                }
+            }
+        }
     }
 
     /** Refuses a valid batch with a delay or without a key, if the stream is compacted. */

@@ -1,6 +1,7 @@
 package io.hadron.server.api;
 
 import io.hadron.control.session.Feed;
+import io.hadron.control.stream.CopyWindow;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.access.Needs;
@@ -14,6 +15,7 @@ final class Channels {
     static final int MAX = 20_000;
 
     private final Map<Long, Open> byId = new ConcurrentHashMap<>();
+    private final CopyWindow copyWindow = new CopyWindow();
     private volatile boolean closed;
 
     private record Open(ClientChannel<?, ?> channel, Source source) {}
@@ -30,6 +32,10 @@ final class Channels {
 
         /** The rights may have changed, and the channel stays open. */
         default void checkAgain(Checkpoint checkpoint) {}
+    }
+
+    CopyWindow copyWindow() {
+        return copyWindow;
     }
 
     boolean isFull() {

@@ -2,9 +2,14 @@ package io.hadron.server.api;
 
 import io.hadron.proto.wire.AllocateProducerRequest;
 import io.hadron.proto.wire.AllocateProducerResponse;
+import io.hadron.proto.wire.CopyOpenRequest;
+import io.hadron.proto.wire.CopyOpened;
+import io.hadron.proto.wire.CopyPush;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.FetchRequest;
 import io.hadron.proto.wire.FetchResponse;
+import io.hadron.proto.wire.ImportRequest;
+import io.hadron.proto.wire.ImportResponse;
 import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.OffsetRequest;
@@ -105,6 +110,23 @@ public final class DataOperations {
                     ReadOpenRequest.parser(),
                     request -> Needs.partition(Right.CONSUME, request.getGroup()),
                     (node, request, channel) -> node.read.readOpen(request, channel));
+
+    public static final Streaming<CopyOpenRequest, CopyOpened, CopyPush> COPY_OPEN =
+            TABLE.streaming(
+                    "COPY_OPEN",
+                    CopyOpenRequest.parser(),
+                    request -> Needs.partition(Right.CONSUME, request.getGroup()),
+                    (node, request, channel) -> node.copies.open(request, channel));
+
+    public static final Unary<ImportRequest, ImportResponse> IMPORT =
+            TABLE.takingOver(
+                    "IMPORT",
+                    ImportRequest.parser(),
+                    request ->
+                            Needs.partition(Right.PUBLISH, request.getGroup())
+                                    .and(Needs.partition(Right.MANAGE, request.getGroup())),
+                    (node, call) ->
+                            node.imports.append(call.request(), call.input(), false, call.reply()));
 
     // ------------------------------------------------------------------ consumer groups
 

@@ -1,11 +1,15 @@
 package io.hadron.server.api;
 
+import io.hadron.control.stream.TermCheck;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.ControlGroupId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.raft.ClusterController;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,22 @@ final class FreshMetadata {
         } catch (RequestFailure e) {
             return false;
         }
+    }
+
+    /** A {@link TermCheck}. Any thread. */
+    void isNewest(long group, long term, Consumer<Boolean> then) {
+        ClusterController known = controller.get();
+        if (known == null) {
+            then.accept(false);
+            return;
+        }
+        CompletableFuture<?> _ =
+                known.fresh()
+                        .thenApply(view -> view.controlGroup(new ControlGroupId(group)))
+                        .toCompletableFuture()
+                        .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                        .whenComplete(
+                                (found, _) -> then.accept(found != null && found.term() == term));
     }
 
     private MetadataView fresh(long timeoutMs) throws RequestFailure, InterruptedException {

@@ -28,6 +28,8 @@ final class Handlers {
     final SystemStreamUse system;
     final ProduceRequests produce;
     final ReadRequests read;
+    final CopyRequests copies;
+    final MirrorImports imports;
 
     /** At most 1/16 of direct memory holds batches for the next fetches. */
     final ReadMemory aheadMemory;
@@ -82,6 +84,8 @@ final class Handlers {
         this.transact = new TransactionRequests(lookup, checks);
         this.transactions = new TransactionAnswers(lookup, system);
         this.read = new ReadRequests(lookup);
+        this.copies = new CopyRequests(lookup, fresh);
+        this.imports = new MirrorImports(lookup, checks);
         this.aheadMemory = new ReadMemory(config.limits().directMemory().bytes() / 16);
         this.consume = new ConsumeRequests(lookup, fresh, traffic, virtualThreads);
         this.pipelines = new PipelineRequests(lookup, fresh, checks);

@@ -4,6 +4,7 @@ import io.hadron.control.node.KnownLeaders;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.LeaderHints;
+import io.hadron.control.stream.MirrorWrites;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.TransactionController;
@@ -14,6 +15,7 @@ import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
 import java.util.function.Supplier;
 
 /** Finds the partitions of requests on this node. Any thread. */
@@ -64,6 +66,15 @@ record PartitionLookup(Partitions partitions, Supplier<MetadataView> metadata) {
         }
         return new Known(
                 new PartitionPlace(stream.id(), stream.name(), known.partition()), stream.spec());
+    }
+
+    /** Refuses new records for a stream of the broker, and for a mirror. */
+    static void requireWritable(PartitionPlace place, StreamSpec spec) throws RequestFailure {
+        requireWritable(place);
+        Failure readOnly = MirrorWrites.refusal(place.name(), spec);
+        if (readOnly != null) {
+            throw new RequestFailure(readOnly);
+        }
     }
 
     static void requireWritable(PartitionPlace place) throws RequestFailure {

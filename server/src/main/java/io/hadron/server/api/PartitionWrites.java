@@ -103,7 +103,7 @@ public final class PartitionWrites {
     private BatchInfo check(StreamController partition, ByteBuffer bytes) throws RequestFailure {
         PartitionPlace place = partition.place();
         StreamSpec spec = partition.spec();
-        PartitionLookup.requireWritable(place);
+        PartitionLookup.requireWritable(place, spec);
         if (spec.dedupe() != null) {
             throw new RequestFailure(
                     ErrorCode.INVALID_NAME,

@@ -39,7 +39,10 @@ final class ProduceRequests {
     /** Why a batch above the usual limit is refused, or null. */
     @Nullable Failure judgeLarge(long group, int batchBytes) {
         try {
-            return checks.judgeLarge(batchBytes, lookup.known(group).maxRecordBytes());
+            PartitionLookup.Known target = lookup.known(group);
+            return checks.judgeLarge(
+                    batchBytes,
+                    target.spec().isMirror() ? Integer.MAX_VALUE : target.maxRecordBytes());
         } catch (RequestFailure e) {
             return e.failure();
         }
@@ -52,7 +55,7 @@ final class ProduceRequests {
         StreamController partition = lookup.partition(header.getGroup());
         Payload payload = call.input().payload();
         BatchInfo batch = checks.check(payload.bytes(), partition.maxRecordBytes());
-        PartitionLookup.requireWritable(partition.place());
+        PartitionLookup.requireWritable(partition.place(), partition.spec());
         BatchChecks.checkKeys(payload.bytes(), partition.place(), partition.spec());
         if (batch.isIntent()) {
             throw new RequestFailure(

@@ -21,6 +21,7 @@ final class QuotaCalls {
     private static final Set<Operation<?>> PUBLISHES =
             Set.of(
                     DataOperations.PRODUCE,
+                    DataOperations.IMPORT,
                     DataOperations.TX,
                     DataOperations.TOPIC_PUBLISH,
                     DataOperations.TOPIC_ASK);

@@ -177,7 +177,7 @@ final class TransactionRequests {
 
     private BatchInfo check(long id, TxBatch batch, Payload bytes) throws RequestFailure {
         PartitionLookup.Known target = lookup.known(batch.getGroup());
-        PartitionLookup.requireWritable(target.place());
+        PartitionLookup.requireWritable(target.place(), target.spec());
         if (batch.getPartitions() != 0 && batch.getPartitions() != target.spec().partitions()) {
             throw new RequestFailure(
                     ErrorCode.PARTITIONS_CHANGED,

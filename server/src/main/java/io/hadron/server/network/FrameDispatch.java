@@ -10,6 +10,7 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
+import io.hadron.proto.wire.ImportRequest;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.TxBatch;
 import io.hadron.proto.wire.TxRequest;
@@ -171,6 +172,10 @@ final class FrameDispatch implements FrameSink {
             return OptionalLong.of(
                     FrameCodec.header(headBytes, 0, head, ProduceRequest.parser()).getGroup());
         }
+        if (method == Method.IMPORT) {
+            return OptionalLong.of(
+                    FrameCodec.header(headBytes, 0, head, ImportRequest.parser()).getGroup());
+        }
         List<TxBatch> batches =
                 method == Method.TX
                         ? FrameCodec.header(headBytes, 0, head, TxRequest.parser()).getBatchesList()
@@ -182,6 +187,7 @@ final class FrameDispatch implements FrameSink {
 
     private static boolean opensChannel(Method method) {
         return method == Method.READ_OPEN
+                || method == Method.COPY_OPEN
                 || method == Method.SUBSCRIBE
                 || method == Method.TX_OPEN
                 || method == Method.STAGE_OPEN

@@ -1,0 +1,21 @@
+package io.hadron.client.internal.copy;
+
+import io.hadron.proto.batch.Continuity;
+import java.nio.ByteBuffer;
+
+/**
+ * One push of a source.
+ *
+ * @param offset the first offset of the batches
+ * @param next the offset after them
+ * @param batches checked and converted, in heap memory that the receiver owns; may be empty
+ * @param proof the proof of the copy with these batches
+ * @param done returns the bytes to the window. Run it once, on any thread
+ */
+public record CopiedPart(
+        long offset,
+        long next,
+        SourceEnds source,
+        ByteBuffer batches,
+        Continuity proof,
+        Runnable done) {}

@@ -1,0 +1,46 @@
+package io.hadron.server.api;
+
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.StreamController;
+import io.hadron.proto.wire.ImportRequest;
+import io.hadron.proto.wire.ImportResponse;
+
+/**
+ * Checks copied batches on the calling thread, and passes them to the mirror's shard. Thread-safe.
+ */
+public final class MirrorImports {
+    private final PartitionLookup lookup;
+    private final BatchChecks checks;
+
+    MirrorImports(PartitionLookup lookup, BatchChecks checks) {
+        this.lookup = lookup;
+        this.checks = checks;
+    }
+
+    /** Imports for a link of this node. Takes over one reference of the batches. */
+    public void append(ImportRequest request, Payload batches, Reply<ImportResponse> reply) {
+        try {
+            append(request, Input.of(request, batches), true, reply);
+        } catch (RequestFailure e) {
+            batches.release();
+            reply.fail(e.failure());
+        }
+    }
+
+    /** Takes the input over, unless it throws. */
+    void append(ImportRequest request, Input<?> input, boolean byLink, Reply<ImportResponse> reply)
+            throws RequestFailure {
+        StreamController partition = lookup.partition(request.getGroup());
+        Payload batches = input.payload();
+        if (batches.size() > 0) {
+            checks.checkCopied(batches.bytes());
+        }
+        partition
+                .shard()
+                .execute(() ->
+                        partition
+                                .imports()
+                                .append(request, batches, byLink, input::release, reply));
+    }
+}
