@@ -30,10 +30,14 @@ import io.hadron.core.compaction.KeyMap;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
 import io.hadron.core.partition.PartitionLimits;
@@ -97,6 +101,7 @@ public final class Trio {
     /** Selects the messages that get lost, by their receiver. */
     BiPredicate<Integer, PeerMessage> loses = (_, _) -> false;
 
+    private StreamSpec spec;
     private ReplicaSet established = ReplicaSet.NONE;
     private long nowMs = 1_700_000_000_000L;
     private long term;
@@ -134,7 +139,7 @@ public final class Trio {
                             new PartitionPlace(
                                     new ObjectId(7), QualifiedName.of("default", "prices"), 0),
                             GROUP,
-                            SPEC,
+                            spec,
                             this,
                             new StreamServices(
                                     logs,
@@ -249,6 +254,21 @@ public final class Trio {
     }
 
     public Trio() {
+        this(SPEC);
+    }
+
+    static Trio mirror() {
+        return new Trio(SPEC.withMirror(new MirrorSpec.Restored("test")));
+    }
+
+    void promote() {
+        spec = SPEC;
+        up.values().forEach(node -> node.partition.configure(spec));
+        lead(leader);
+    }
+
+    private Trio(StreamSpec spec) {
+        this.spec = spec;
         List.of(1, 2, 3).forEach(this::open);
         lead(1);
     }
@@ -257,7 +277,7 @@ public final class Trio {
         return new HeapPayload(ByteBuffer.allocate(bytes));
     }
 
-    /** Empty metadata, but for the partition's control group. */
+    /** Empty metadata, but for the partition's control group and the stream of a mirror. */
     private MetadataView metadata() {
         MetadataView empty = MetadataState.genesis();
         return (MetadataView)
@@ -265,9 +285,18 @@ public final class Trio {
                         getClass().getClassLoader(),
                         new Class<?>[] {MetadataView.class},
                         (_, method, arguments) ->
-                                method.getName().equals("controlGroup")
-                                        ? group()
-                                        : method.invoke(empty, arguments));
+                                switch (method.getName()) {
+                                    case "controlGroup" -> group();
+                                    case "stream" -> spec.isMirror() ? stream() : null;
+                                    default -> method.invoke(empty, arguments);
+                                });
+    }
+
+    private SchemaObject.StreamInfo stream() {
+        return new SchemaObject.StreamInfo(
+                new ObjectMeta(new ObjectId(7), 1, Labels.NONE, null, 0, 0),
+                leader().place().name(),
+                spec);
     }
 
     private ControlGroup group() {
@@ -343,7 +372,13 @@ public final class Trio {
         term++;
         var designation =
                 new ReplicationInput.Designated(
-                        term, new NodeId(id), members, term - 1, established, learners);
+                        term,
+                        new NodeId(id),
+                        members,
+                        term - 1,
+                        established,
+                        learners,
+                        spec.isMirror());
         established = members;
         up.values().forEach(node -> node.partition.log().designated(designation));
         pass(Duration.ofSeconds(1));

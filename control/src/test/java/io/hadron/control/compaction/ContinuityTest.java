@@ -1,0 +1,171 @@
+package io.hadron.control.compaction;
+
+import static io.hadron.control.compaction.TrioCopy.after;
+import static io.hadron.control.compaction.TrioCopy.copy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.control.stream.CopyWindow;
+import io.hadron.proto.batch.Continuity;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A source judges the proof of its copy. */
+class ContinuityTest {
+    private static final Duration LONG = Trio.TOMBSTONES.multipliedBy(10);
+
+    private final Trio source = new Trio();
+    private final TrioClient client = new TrioClient(source);
+    private final Trio mirror = Trio.mirror();
+    private final TrioClient reader = new TrioClient(mirror);
+
+    private static void trim(Trio trio, long before) {
+        trio.leader().trim(before, _ -> {});
+        trio.pass(Duration.ofMillis(500));
+    }
+
+    @Test
+    void theTermStartProvesALogWhoseLastBatchWasRemoved() {
+        client.publish("a=1");
+        copy(source, mirror);
+        client.publish("a=2");
+        source.pass(Trio.AFTER.multipliedBy(2));
+
+        assertThat(client.records(1)).containsExactly("2 a=2");
+        assertThat(copy(source, mirror)).isEqualTo("proven");
+    }
+
+    @Test
+    void theLastBatchProvesALogWhoseTermStartWasTrimmed() {
+        long last = client.idempotent(0, "a=1");
+        long next = client.idempotent(1, "b=1");
+        copy(source, mirror);
+        trim(source, next);
+
+        assertThat(source.leader().log().lowMark()).isGreaterThan(last);
+        assertThat(copy(source, mirror)).isEqualTo("proven");
+    }
+
+    @Test
+    void retentionThatOvertakesACopyIsCountedAlongTheChain() {
+        client.publish("a=1");
+        copy(source, mirror);
+        client.publish("b=1", "c=1", "d=1");
+        trim(source, client.publish("e=1"));
+        Trio third = Trio.mirror();
+
+        assertThat(copy(source, mirror)).isEqualTo("unproven");
+        assertThat(copy(source, mirror)).isEqualTo("proven");
+        copy(mirror, third);
+
+        assertThat(reader.records(1)).containsExactly("1 a=1", "5 e=1");
+        assertThat(third.leader().imports().proof().lostOffsets()).isEqualTo(3);
+    }
+
+    @Test
+    void aNewCopyOfATrimmedLogHasLostNothing() {
+        client.publish("a=1");
+        trim(source, client.publish("b=1"));
+
+        assertThat(copy(source, mirror)).isEqualTo("proven");
+        assertThat(reader.records(1)).containsExactly("2 b=1");
+        assertThat(mirror.leader().imports().proof().lostOffsets()).isZero();
+    }
+
+    @Test
+    void aRestoredSourceDivergesDespiteEqualTermsAndRecords() {
+        Trio restored = new Trio();
+        restored.pass(Duration.ofSeconds(1));
+        for (Trio trio : List.of(source, restored)) {
+            trio.lead(1);
+            new TrioClient(trio).publish("a=1");
+        }
+        copy(source, mirror);
+        new TrioClient(restored).publish("b=1");
+
+        assertThat(copy(restored, mirror)).isEqualTo("COPY_DIVERGED");
+    }
+
+    @Test
+    void aRestoredSourceDivergesAfterCompactionHasRemovedTheDifference() {
+        client.publish("a=1");
+        client.publish("a=2");
+        copy(source, mirror);
+        Trio restored = new Trio();
+        restored.lead(1);
+        new TrioClient(restored).publish("b=1");
+        new TrioClient(restored).publish("b=2");
+        restored.pass(Trio.AFTER.multipliedBy(2));
+
+        assertThat(new TrioClient(restored).records(1)).containsExactly("3 b=2");
+        assertThat(copy(restored, mirror)).isEqualTo("COPY_DIVERGED");
+    }
+
+    @Test
+    void onlyTheNewestLeaderCallsItsLogShorter() {
+        client.publish("a=1");
+        copy(source, mirror);
+        Trio shorter = new Trio();
+
+        assertThat(new TrioCopy(shorter, after(mirror), new CopyWindow(), false).result)
+                .isEqualTo("UNAVAILABLE");
+        assertThat(copy(shorter, mirror)).isEqualTo("COPY_DIVERGED");
+    }
+
+    @Test
+    void aPromotedMirrorContinuesOnlyTheCopiesThatAreNotAheadOfIt() {
+        Trio behind = Trio.mirror();
+        Trio ahead = Trio.mirror();
+        client.publish("a=1");
+        copy(source, mirror);
+        mirror.lead(2);
+        client.publish("b=1");
+        copy(source, mirror);
+        copy(mirror, behind);
+        client.publish("c=1");
+        copy(source, ahead);
+        assertThat(copy(mirror, ahead)).isEqualTo("UNAVAILABLE");
+
+        mirror.promote();
+        reader.publish("d=1");
+
+        assertThat(copy(mirror, ahead)).isEqualTo("COPY_DIVERGED");
+        assertThat(copy(mirror, behind)).isEqualTo("proven");
+        assertThat(copy(mirror, behind)).isEqualTo("proven");
+        assertThat(new TrioClient(behind).records(1)).containsExactly("1 a=1", "2 b=1", "4 d=1");
+    }
+
+    @Test
+    void theProofOutlivesTheBatchesOfTheMirror() {
+        client.publish("a=1");
+        copy(source, mirror);
+        Continuity proof = mirror.leader().imports().proof();
+        mirror.cutPower(List.of(2, 1, 3));
+        assertThat(mirror.leader().imports().proof()).isEqualTo(proof);
+
+        trim(mirror, proof.end());
+        mirror.refill(3);
+        mirror.cutPower(List.of(3, 1, 2));
+
+        assertThat(mirror.leader().log().lowMark()).isEqualTo(proof.end());
+        assertThat(mirror.leader().imports().proof()).isEqualTo(proof);
+        assertThat(copy(source, mirror)).isEqualTo("proven");
+    }
+
+    @Test
+    void onlyACopyThatMayHaveMissedATombstoneIsStale() {
+        client.publish("a=1", "b=1");
+        copy(source, mirror);
+        client.publish("a");
+        client.publish("c=1");
+        source.pass(LONG);
+        Trio late = Trio.mirror();
+        new TrioCopy(source, after(late).setUntil(3)).into(late);
+        late.refill(3);
+        late.lead(3);
+
+        assertThat(copy(source, mirror)).isEqualTo("COPY_STALE");
+        assertThat(copy(source, late)).isEqualTo("proven");
+        assertThat(new TrioClient(late).records(3)).containsExactly("2 b=1", "4 c=1");
+    }
+}
