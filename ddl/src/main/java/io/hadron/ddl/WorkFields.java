@@ -3,6 +3,7 @@ package io.hadron.ddl;
 import io.hadron.core.model.CodeRef;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.BuiltInTypes.BuiltIn;
@@ -38,6 +39,9 @@ final class WorkFields {
             case PLUGIN -> read.plugin();
             case NAMESPACE, STREAM, GROUP, PIPELINE, USER, TOKEN, ROLE, ISSUER, LINK ->
                     throw new IllegalArgumentException("not a kind of workers: " + kind);
+        }
+        if (kind != Kind.ACCOUNT) {
+            read.fields.optional("restore", MirrorSpec.Restored::new);
         }
         return new WorkSpec(kind, read.texts);
     }

@@ -59,6 +59,11 @@ public enum Owned {
         return this == INPUT || this == TASKS || this == RATE || this == PARKED;
     }
 
+    /** Returns true if a restore fills the part. Workers renew the message of a rate limit. */
+    public boolean isRestored() {
+        return this != RATE;
+    }
+
     /** Returns true if an object with this spec has the part. */
     public boolean belongsTo(WorkSpec spec) {
         boolean connector = spec.kind() == Kind.CONNECTOR;

@@ -153,6 +153,11 @@ public record WorkSpec(Kind kind, SortedMap<String, String> fields) {
         return get("reset");
     }
 
+    /** The tag of the unfinished restore that has created the object. */
+    public @Nullable String restore() {
+        return get("restore");
+    }
+
     /** The current version of a plugin; null before its first push has ended. */
     public @Nullable String sha256() {
         return get("sha256");

@@ -132,17 +132,10 @@ final class ObjectApplier {
                 .forEach((ref, target) -> {
                     SchemaObject now = editor.object(ref);
                     if (now == null) {
-                        create(ref, target, null);
+                        create(ref, OwnedTargets.created(editor, owner, ref, target), null);
                         return;
                     }
-                    // The replicas of an existing stream follow the cluster on their own.
-                    Target next =
-                            now instanceof StreamInfo stream
-                                            && target instanceof Target.StreamTarget wanted
-                                    ? new Target.StreamTarget(
-                                            Labels.NONE,
-                                            wanted.spec().withReplicas(stream.spec().replicas()))
-                                    : target;
+                    Target next = OwnedTargets.kept(now, target);
                     if (!changed(now, now.meta(), next).equals(now)) {
                         change(now, next);
                     }

@@ -311,7 +311,10 @@ final class ObjectPlanner {
     private Target workTarget(DesiredWork wish, @Nullable WorkInfo now) {
         requireLevel(wish, "kind", "this kind", FeatureLevel.WORKERS);
         WorkSpec spec = WorkChanges.resolve(plugins, wish, now);
-        if (now != null && spec.kind() == Kind.JOB && !spec.equals(now.spec())) {
+        if (now != null
+                && spec.kind() == Kind.JOB
+                && now.spec().restore() == null
+                && !spec.equals(now.spec())) {
             problem(
                     ProblemCode.ALREADY_EXISTS,
                     wish.origin().of("metadata.name"),
