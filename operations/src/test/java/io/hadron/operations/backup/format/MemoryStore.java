@@ -11,10 +11,12 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** A store in memory, whose process can die after any change. */
 public final class MemoryStore implements BackupStore {
     public final NavigableMap<String, byte[]> files = new ConcurrentSkipListMap<>();
+    public volatile Predicate<String> isUnreadable = _ -> false;
     final AtomicInteger reads = new AtomicInteger();
     final AtomicInteger changesLeft = new AtomicInteger(Integer.MAX_VALUE);
 
@@ -49,7 +51,7 @@ public final class MemoryStore implements BackupStore {
     @Override
     public InputStream read(String name, long position, long length) throws Missing {
         reads.incrementAndGet();
-        if (!files.containsKey(name)) {
+        if (!files.containsKey(name) || isUnreadable.test(name)) {
             throw new Missing(name);
         }
         return new ByteArrayInputStream(bytes(name), (int) position, (int) length);
