@@ -210,4 +210,7 @@ public sealed interface ConsumerEntry {
 
     /** A delayed message is finished without a delivery. It may lie ahead of the head. */
     record DelayCancelled(ObjectId group, long offset) implements ConsumerEntry {}
+
+    /** A following group begins a new epoch with this progress. From feature level 11 on. */
+    record ProgressInstalled(ObjectId group, GroupProgress progress) implements ConsumerEntry {}
 }

@@ -162,6 +162,13 @@ public final class ConsumerEntryCodec {
                 out.writeNumber(e.group().value());
                 FieldCodec.writeRanges(out, e.ranges());
             }
+            case ConsumerEntry.ProgressInstalled e -> {
+                out.writeByte(23);
+                out.writeNumber(e.group().value());
+                out.writeNumber(e.progress().head());
+                FieldCodec.writeRanges(out, e.progress().unfinished());
+                FieldCodec.writeRanges(out, e.progress().cancelled());
+            }
             case ConsumerEntry.Unparked e -> {
                 out.writeByte(16);
                 out.writeNumber(e.group().value());
@@ -207,6 +214,13 @@ public final class ConsumerEntryCodec {
             case 21 -> new ConsumerEntry.DelayCancelled(in.readObject(), in.readNumber());
             case 22 ->
                     new ConsumerEntry.OffsetsReplaced(in.readObject(), FieldCodec.readRanges(in));
+            case 23 ->
+                    new ConsumerEntry.ProgressInstalled(
+                            in.readObject(),
+                            new GroupProgress(
+                                    in.readNumber(),
+                                    FieldCodec.readRanges(in),
+                                    FieldCodec.readRanges(in)));
             default ->
                     throw new MalformedConsumerDataException(
                             "log entry has the unknown type " + type);

@@ -165,4 +165,9 @@ public sealed interface ConsumerInput {
 
     /** The answer to {@link ConsumerEffect.LanesMoved}. */
     record LanesCommitted(ObjectId group, long promotions) implements ConsumerInput {}
+
+    /**
+     * Replaces the progress of a group without members, as far as the partition has the offsets.
+     */
+    record InstallProgress(ObjectId group, GroupProgress progress) implements ConsumerInput {}
 }

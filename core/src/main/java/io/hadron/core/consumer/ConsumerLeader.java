@@ -71,6 +71,8 @@ final class ConsumerLeader {
             case ConsumerInput.Demanded in -> turn.reply(desk.demand(in));
             case ConsumerInput.MemberLeft in -> turn.reply(desk.leave(turn, in));
             case ConsumerInput.Seek in -> turn.reply(desk.seek(turn, in, committedEnd));
+            case ConsumerInput.InstallProgress in ->
+                    turn.reply(Following.install(turn, ofGroup(in.group()), in, committedEnd));
             case ConsumerInput.Pause in -> turn.reply(desk.pause(turn, in.group(), true));
             case ConsumerInput.Resume in -> turn.reply(desk.pause(turn, in.group(), false));
             case ConsumerInput.CancelDelayed in -> turn.reply(Delays.cancel(turn, in));

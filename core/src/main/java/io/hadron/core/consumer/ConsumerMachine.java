@@ -206,6 +206,14 @@ public final class ConsumerMachine {
                 : new GroupReport(found, leader == null ? null : leader.ofGroup(group));
     }
 
+    /**
+     * Returns the progress of a group, with uncommitted entries; null if the group does not exist.
+     */
+    public @Nullable GroupProgress progress(ObjectId group) {
+        GroupState found = state.group(group);
+        return found == null ? null : Following.read(found);
+    }
+
     /** Returns the offsets that a group has parked. */
     public OffsetRanges parked(ObjectId group) {
         GroupState found = state.group(group);

@@ -80,6 +80,8 @@ final class ConsumerState {
             case ConsumerEntry.OffsetsReplaced e -> require(e.group()).replaced(e.ranges());
             case ConsumerEntry.OffsetsTrimmed e -> trimmed(e);
             case ConsumerEntry.Seeked e -> require(e.group()).seeked(e.epoch(), e.offset());
+            case ConsumerEntry.ProgressInstalled e ->
+                    Following.apply(require(e.group()), e.progress());
             case ConsumerEntry.PauseChanged e -> require(e.group()).pauseChanged(e.paused());
             case ConsumerEntry.Parked e -> require(e.group()).parked(e.ranges());
             case ConsumerEntry.Unparked e -> require(e.group()).heldBack().unpark(e.ranges());

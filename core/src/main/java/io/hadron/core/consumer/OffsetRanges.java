@@ -2,6 +2,8 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.machine.Invariant;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.SortedMap;
 
 /**
  * An immutable sorted set of offsets, stored as ranges {@code [from, to)}. Adjacent ranges are
@@ -33,6 +35,28 @@ public final class OffsetRanges {
 
     public static OffsetRanges single(long offset) {
         return of(offset, offset + 1);
+    }
+
+    /** Returns the set with these {@link #bounds}. */
+    public static OffsetRanges ofBounds(long... bounds) {
+        Builder all = builder();
+        for (int i = 0; i < bounds.length; i += 2) {
+            all.add(bounds[i], bounds[i + 1]);
+        }
+        return all.build();
+    }
+
+    /** Joins ranges that may overlap. The map has their ends by their first offsets. */
+    public static OffsetRanges covering(SortedMap<Long, Long> ranges) {
+        Builder all = builder();
+        long end = 0;
+        for (Map.Entry<Long, Long> range : ranges.entrySet()) {
+            if (range.getValue() > end) {
+                all.add(Math.max(end, range.getKey()), range.getValue());
+                end = range.getValue();
+            }
+        }
+        return all.build();
     }
 
     public static Builder builder() {
@@ -78,6 +102,20 @@ public final class OffsetRanges {
         // Even positions hold the first offset of a range, odd positions its end. If the offset is
         // not in the array, it is inside a range if its insertion point is odd.
         return at >= 0 ? (at & 1) == 0 : ((-at - 1) & 1) == 1;
+    }
+
+    /** Returns from(0), to(0), from(1), to(1), ... */
+    public long[] bounds() {
+        return bounds.clone();
+    }
+
+    /** Returns the offsets that are in either set. */
+    public OffsetRanges plus(OffsetRanges other) {
+        if (isEmpty() || other.isEmpty()) {
+            return isEmpty() ? other : this;
+        }
+        OffsetRanges all = of(0, Math.max(end(), other.end()));
+        return all.minus(all.minus(this).minus(other));
     }
 
     /** Returns the offsets of this set that are not in the other one. */

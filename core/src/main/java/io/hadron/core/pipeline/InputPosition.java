@@ -7,7 +7,10 @@ import java.util.TreeMap;
 
 /** The offsets of its input that a pipeline has looked at. */
 final class InputPosition {
-    /** Ranges below the head that belonged to an open transaction: the end by the first offset. */
+    /**
+     * Ranges below the head that belonged to an open transaction, or were unfinished in a backup:
+     * the end by the first offset.
+     */
     final SortedMap<Long, Long> undecided = new TreeMap<>();
 
     /** The next offset to look at. */

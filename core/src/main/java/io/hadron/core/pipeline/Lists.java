@@ -5,6 +5,9 @@ import io.hadron.core.machine.ByteWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -31,5 +34,21 @@ final class Lists {
         for (int left = in.readCount(1); left > 0; left--) {
             reader.run();
         }
+    }
+
+    static void writePairs(ByteWriter out, SortedMap<Long, Long> pairs) {
+        write(
+                out,
+                pairs.entrySet(),
+                pair -> {
+                    out.writeNumber(pair.getKey());
+                    out.writeNumber(pair.getValue());
+                });
+    }
+
+    static NavigableMap<Long, Long> readPairs(ByteReader in) {
+        NavigableMap<Long, Long> pairs = new TreeMap<>();
+        each(in, () -> pairs.put(in.readNumber(), in.readNumber()));
+        return pairs;
     }
 }

@@ -5,6 +5,8 @@ import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.TargetPartition;
+import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +40,9 @@ final class Pipeline {
 
     boolean paused;
     long unmatched;
+
+    /** See {@link PipelineProgress#keyIds}. Empty unless the pipeline was restored. */
+    NavigableMap<Long, Long> keyIds = Collections.emptyNavigableMap();
 
     private final PayloadTable payloads;
 

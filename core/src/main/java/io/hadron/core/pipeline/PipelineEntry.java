@@ -110,4 +110,12 @@ public sealed interface PipelineEntry {
 
     /** The history keeps only this many of its newest instances. Only after {@link Upgraded}. */
     record Forgotten(ObjectId pipeline, int kept) implements PipelineEntry {}
+
+    /**
+     * A pipeline without instances takes its progress from a backup. From feature level 11 on.
+     *
+     * @param lost the number of open instances whose events are gone
+     */
+    record Restored(ObjectId pipeline, PipelineProgress progress, long lost)
+            implements PipelineEntry {}
 }

@@ -148,4 +148,8 @@ public sealed interface PipelineInput {
 
     /** Logs the payloads of an instance again, unless they have changed or are gone. */
     record MovePayloads(PayloadMove move, List<ByteBuffer> bytes) implements PipelineInput {}
+
+    /** See {@link PipelineEntry.Restored}. The pipeline must not have started an instance. */
+    record Restore(ObjectId pipeline, PipelineProgress progress, long lost)
+            implements PipelineInput {}
 }

@@ -84,6 +84,10 @@ final class PipelineLeader {
             case PipelineInput.OrderGiven in -> step = orders.order(in);
             case PipelineInput.SetPaused in -> orders.pause(in);
             case PipelineInput.Define in -> define(in);
+            case PipelineInput.Restore in -> {
+                intake.upgrade(driverMs);
+                record.decide(new PipelineEntry.Restored(in.pipeline(), in.progress(), in.lost()));
+            }
             case PipelineInput.Remove in -> step = remove(in.pipeline());
             case PipelineInput.ShortenHistory in -> shortenHistory(in.pipeline(), in.kept());
             case PipelineInput.MovePayloads in -> move(in.move(), in.bytes());

@@ -151,6 +151,12 @@ public final class PipelineRecords {
             case PauseChanged e -> numbers(out, 11, e.pipeline().value(), e.paused() ? 1 : 0);
             case Moved e -> numbers(out, 12, e.pipeline().value(), e.offset());
             case PipelineEntry.Forgotten e -> numbers(out, 15, e.pipeline().value(), e.kept());
+            case PipelineEntry.Restored e -> {
+                numbers(out, 16, e.pipeline().value(), e.progress().head());
+                Lists.writePairs(out, e.progress().unfinished());
+                Lists.writePairs(out, e.progress().keyIds());
+                out.writeNumber(e.lost());
+            }
             case PipelineEntry.Upgraded e -> numbers(out, 13, e.dueMs(), e.atMs());
             case PipelineEntry.Unmatched e -> numbers(out, 14, e.pipeline().value(), e.count());
         }
@@ -205,6 +211,12 @@ public final class PipelineRecords {
             case 15 -> new PipelineEntry.Forgotten(in.readObject(), in.readInt());
             case 13 -> new PipelineEntry.Upgraded(in.readNumber(), in.readNumber());
             case 14 -> new PipelineEntry.Unmatched(in.readObject(), in.readNumber());
+            case 16 ->
+                    new PipelineEntry.Restored(
+                            in.readObject(),
+                            new PipelineProgress(
+                                    in.readNumber(), Lists.readPairs(in), Lists.readPairs(in)),
+                            in.readNumber());
             default ->
                     throw new MalformedConsumerDataException("unknown entry of pipelines: " + type);
         };

@@ -79,6 +79,7 @@ final class PipelineState {
             case Placed e -> placed(e);
             case Moved e -> require(e.pipeline()).moved(e.offset());
             case Forgotten e -> forgotten(e);
+            case PipelineEntry.Restored e -> restored(e);
         }
     }
 
@@ -164,6 +165,18 @@ final class PipelineState {
         Invariant.check(upgraded, "the history is cut to %d before the upgrade", entry.kept());
         Invariant.check(entry.kept() < ended, "a history of %d is cut to %d", ended, entry.kept());
         pipeline.shortenHistory(entry.kept());
+    }
+
+    private void restored(PipelineEntry.Restored entry) {
+        Pipeline pipeline = require(entry.pipeline());
+        Invariant.check(upgraded, "a restore before the upgrade");
+        Invariant.check(
+                pipeline.instances.all.isEmpty(), "%s is restored over instances", pipeline.name);
+        pipeline.input.head = entry.progress().head();
+        pipeline.input.undecided.clear();
+        pipeline.input.undecided.putAll(entry.progress().unfinished());
+        pipeline.keyIds = new TreeMap<>(entry.progress().keyIds());
+        pipeline.counts[Stored.COUNTS.indexOf(Pipeline.Count.LOST)] = entry.lost();
     }
 
     private void placed(Placed entry) {

@@ -10,6 +10,7 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,30 @@ public final class PipelineView {
         return Collections.unmodifiableSortedMap(pipeline.input.undecided);
     }
 
+    /** Returns the offsets of the instances that are open or have unplaced outputs, ascending. */
+    public LongStream unfinishedInstances() {
+        LongStream open =
+                pipeline.instances.all.values().stream()
+                        .filter(instance -> !instance.phase.isEnded())
+                        .mapToLong(instance -> instance.offset);
+        return LongStream.concat(open, unplacedOutputs().mapToLong(output -> output.ref().offset()))
+                .sorted()
+                .distinct();
+    }
+
+    /** See {@link PipelineProgress#keyIds}. */
+    public Map<Long, Long> keyIds() {
+        return pipeline.keyIds.isEmpty()
+                ? Map.of(0L, pipeline.id.value())
+                : Collections.unmodifiableMap(pipeline.keyIds);
+    }
+
+    /** Returns the id in the idempotency keys of an event; 0 = the pipeline's own. */
+    public long keyId(long offset) {
+        Map.Entry<Long, Long> id = pipeline.keyIds.floorEntry(offset);
+        return id == null ? 0 : id.getValue();
+    }
+
     /** Returns how many more events may start instances now. */
     public int room() {
         return pipeline.room();
@@ -147,11 +172,14 @@ public final class PipelineView {
 
     /** Returns the number of committed outputs that are not in their streams yet. */
     public long unplaced() {
+        return unplacedOutputs().count();
+    }
+
+    private Stream<Output> unplacedOutputs() {
         return outputs.busy.values().stream()
                 .flatMap(lane -> lane.batches.stream())
                 .flatMap(batch -> batch.outputs.stream())
-                .filter(output -> output.ref().pipeline().equals(pipeline.id))
-                .count();
+                .filter(output -> output.ref().pipeline().equals(pipeline.id));
     }
 
     /**

@@ -43,7 +43,7 @@ final class SnapshotReader {
 
     private PipelineState read() {
         int version = in.readInt();
-        state.upgraded = version == SnapshotWriter.UPGRADED;
+        state.upgraded = version == SnapshotWriter.UPGRADED || version == SnapshotWriter.RESTORED;
         if (version != SnapshotWriter.VERSION && !state.upgraded) {
             throw new MalformedConsumerDataException("a snapshot of pipelines of a newer version");
         }
@@ -63,6 +63,9 @@ final class SnapshotReader {
         Lists.each(in, this::pipeline);
         if (state.upgraded) {
             state.pipelines.values().forEach(pipeline -> pipeline.unmatched = in.readNumber());
+        }
+        if (version == SnapshotWriter.RESTORED) {
+            state.pipelines.values().forEach(pipeline -> pipeline.keyIds = Lists.readPairs(in));
         }
         if (!in.atEnd()) {
             throw new MalformedConsumerDataException("bytes follow the snapshot of pipelines");

@@ -18,6 +18,9 @@ final class SnapshotWriter {
     /** The version after {@link PipelineEntry.Upgraded}, with the count of unmatched events. */
     static final int UPGRADED = 2;
 
+    /** The version with a restored pipeline, and so with the ids of idempotency keys. */
+    static final int RESTORED = 3;
+
     /** A text is written once and then named by its number. This many texts are remembered. */
     static final int TEXTS = 10_000;
 
@@ -34,9 +37,11 @@ final class SnapshotWriter {
     }
 
     private void write(PipelineState state) {
+        boolean restored =
+                state.pipelines.values().stream().anyMatch(pipeline -> !pipeline.keyIds.isEmpty());
         numbers(
                 out,
-                state.upgraded ? UPGRADED : VERSION,
+                restored ? RESTORED : state.upgraded ? UPGRADED : VERSION,
                 state.term,
                 state.lastMs,
                 state.payloads.position(),
@@ -48,6 +53,9 @@ final class SnapshotWriter {
         Lists.write(out, state.pipelines.values(), this::write);
         if (state.upgraded) {
             state.pipelines.values().forEach(pipeline -> out.writeNumber(pipeline.unmatched));
+        }
+        if (restored) {
+            state.pipelines.values().forEach(pipeline -> Lists.writePairs(out, pipeline.keyIds));
         }
     }
 
@@ -91,10 +99,7 @@ final class SnapshotWriter {
         out.writeFlag(pipeline.paused);
         out.writeTarget(pipeline.deadLetter);
         numbers(out, pipeline.counts);
-        Lists.write(
-                out,
-                pipeline.input.undecided.entrySet(),
-                range -> numbers(out, range.getKey(), range.getValue()));
+        Lists.writePairs(out, pipeline.input.undecided);
         Lists.write(
                 out,
                 pipeline.graphs.values(),
