@@ -95,6 +95,11 @@ public final class ChannelTable {
     /** Connects a consumer and answers its subscribe request. Returns the member's number. */
     public long open(Feed<Subscribed, Delivery> feed, ObjectId group, Joining joining) {
         long member = nextMember++;
+        Failure readOnly = directory.readOnly(group);
+        if (readOnly != null) {
+            feed.end(readOnly);
+            return member;
+        }
         DeliveryChannel opened = new DeliveryChannel(feed, group, member, joining);
         byMember.put(member, opened);
         leader.step(

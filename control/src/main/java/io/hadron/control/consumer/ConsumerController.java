@@ -8,6 +8,7 @@ import io.hadron.control.log.StoredState;
 import io.hadron.control.pipeline.PipelineDriver;
 import io.hadron.control.pipeline.PipelineServices;
 import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.PartitionListener;
@@ -222,6 +223,17 @@ public final class ConsumerController implements LogListener, PartitionListener 
     /** The system's clock has jumped: the timers for delays are set anew. Any thread. */
     public void clockJumped() {
         log.shard().execute(() -> machines.forEach(LogMachine::queueFlush));
+    }
+
+    /** Answers when all decisions of all machines so far are committed. */
+    <T> void afterCommit(T answer, Reply<T> reply) {
+        if (isLeading()) {
+            pipelines.appendAll();
+            groups.leader.afterCommit(
+                    () -> reply.answer(answer), () -> reply.fail(groups.leader.termEnded()));
+        } else {
+            reply.fail(notLeading());
+        }
     }
 
     LeadingMachine leader() {

@@ -5,8 +5,10 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerEffect;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.model.ObjectId;
+import io.hadron.proto.wire.Failure;
 import java.util.Collection;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The schema as consumer controllers need it. Any thread. */
 public interface GroupDirectory extends DeadLetterRoute {
@@ -33,4 +35,9 @@ public interface GroupDirectory extends DeadLetterRoute {
 
     /** Whether the group stops at records of open transactions instead of passing them. */
     boolean waitsForTransactions(ObjectId group);
+
+    /** Returns the refusal for the members of a following group, or null for a local group. */
+    default @Nullable Failure readOnly(ObjectId group) {
+        return null;
+    }
 }

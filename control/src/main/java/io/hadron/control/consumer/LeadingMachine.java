@@ -293,6 +293,20 @@ final class LeadingMachine {
         queueFlush();
     }
 
+    /** Runs an action when the whole log is committed, or {@code drop} if the term ends first. */
+    void afterCommit(Runnable action, Runnable drop) {
+        pending.add(action, drop);
+        entries.hurry();
+        queueFlush();
+    }
+
+    Failure termEnded() {
+        return Failures.builder(
+                        ErrorCode.LEADER_CHANGED, partition.place() + ": the leader's term ended")
+                .setOutcome(Outcome.UNKNOWN)
+                .build();
+    }
+
     private void performNow(ConsumerEffect effect, List<StoredBatch> batches, ConsumerReply reply) {
         if (effect instanceof ConsumerEffect.Deliver deliver) {
             pending.add(() -> early.committed(deliver), () -> {});
@@ -312,13 +326,7 @@ final class LeadingMachine {
     private void drop(ConsumerEffect effect, List<StoredBatch> batches, ConsumerReply reply) {
         switch (effect) {
             case ConsumerEffect.Deliver _ -> batches.forEach(batch -> batch.payload().release());
-            case ConsumerEffect.SettleReply _, ConsumerEffect.Reply _ ->
-                    reply.lost(
-                            Failures.builder(
-                                            ErrorCode.LEADER_CHANGED,
-                                            partition.place() + ": the leader's term ended")
-                                    .setOutcome(Outcome.UNKNOWN)
-                                    .build());
+            case ConsumerEffect.SettleReply _, ConsumerEffect.Reply _ -> reply.lost(termEnded());
             case ConsumerEffect.PublishDeadLetter _,
                     ConsumerEffect.Skipped _,
                     ConsumerEffect.CommitApplied _,

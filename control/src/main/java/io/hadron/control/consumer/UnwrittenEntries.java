@@ -55,6 +55,11 @@ final class UnwrittenEntries {
         awaited |= effectsWait || !(nothing || step.canWait());
     }
 
+    /** Makes the next {@link #write} append all entries. */
+    void hurry() {
+        awaited = true;
+    }
+
     /** Appends the entries, unless they can wait. False if some are left. */
     boolean write() {
         if (entries.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.hadron.control.node;
 
 import io.hadron.control.consumer.GroupDirectory;
+import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.courier.BatchCourier;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.PartitionPlace;
@@ -23,6 +24,7 @@ import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -90,7 +92,8 @@ public final class GroupDefinitions implements GroupDirectory {
      */
     private static StartPosition startOn(StreamController partition, GroupInfo group) {
         boolean added = partition.log().group() > group.id().value();
-        return added ? new StartPosition.First() : group.spec().start();
+        // A following group has finished nothing until its source says so.
+        return added || group.spec().mirror() ? new StartPosition.First() : group.spec().start();
     }
 
     private static void resolveStart(
@@ -185,5 +188,10 @@ public final class GroupDefinitions implements GroupDirectory {
     public boolean waitsForTransactions(ObjectId group) {
         GroupInfo info = metadata.get().group(group);
         return info != null && info.spec().openTransactions() == OpenTransactions.WAIT;
+    }
+
+    @Override
+    public @Nullable Failure readOnly(ObjectId group) {
+        return ProgressInstaller.readOnly(metadata.get(), group);
     }
 }

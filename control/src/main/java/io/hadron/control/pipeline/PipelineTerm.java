@@ -8,6 +8,7 @@ import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
@@ -56,7 +57,7 @@ public final class PipelineTerm {
     private final Map<Worker, WorkerChannel> channels = new LinkedHashMap<>();
 
     /** Returns the pipelines of the schema that read the partition. */
-    static List<PipelineInfo> defined(StreamController partition) {
+    public static List<PipelineInfo> defined(StreamController partition) {
         return partition.post().metadata().pipelines().stream()
                 .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
                 .toList();
@@ -116,6 +117,11 @@ public final class PipelineTerm {
                     }
                     defined(partition).forEach(this::configure);
                 });
+    }
+
+    /** Gives a pipeline the progress of a backup. */
+    public void restore(PipelineInput.Restore input) {
+        boolean _ = writer.change(() -> writer.step(input));
     }
 
     private void dismiss(ObjectId id, String name) {
@@ -254,7 +260,10 @@ public final class PipelineTerm {
             writer.step(new PipelineInput.Upgrade());
         }
         writer.step(new PipelineInput.TimePassed(writer.services.clock().wallAheadMs()));
-        pumps.values().forEach(StartPump::run);
+        // The progress of a backup comes after its records.
+        if (!(partition.spec().mirror() instanceof MirrorSpec.Restored)) {
+            pumps.values().forEach(StartPump::run);
+        }
         writer.step(new PipelineInput.OfferTasks(TASKS_PER_TURN));
         outputs.run();
         channels.values().forEach(WorkerChannel::send);

@@ -7,6 +7,7 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.Blob;
 import io.hadron.core.pipeline.Graph;
 import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineView;
 import io.hadron.core.pipeline.Retry;
 import io.hadron.core.pipeline.Task;
 import io.hadron.core.pipeline.Worker;
@@ -148,6 +149,7 @@ public final class WorkerChannel {
     private TaskPush header(List<Task> tasks) {
         TaskPush.Builder push = TaskPush.newBuilder();
         List<Graph> graphs = new ArrayList<>(1);
+        PipelineView view = writer.view.pipeline(worker.pipeline());
         for (Task task : tasks) {
             if (!graphs.contains(task.graph())) {
                 graphs.add(task.graph());
@@ -158,6 +160,7 @@ public final class WorkerChannel {
                             .setToken(task.token())
                             .setOffset(task.offset())
                             .setRun(task.run())
+                            .setKeyId(view == null ? 0 : view.keyId(task.offset()))
                             .setAttempt(task.attempt())
                             .setConfirm(task.confirm() || worker.isPaused())
                             .setShape(graphs.indexOf(task.graph())));

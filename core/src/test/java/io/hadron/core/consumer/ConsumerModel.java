@@ -60,6 +60,8 @@ final class ConsumerModel {
                     throw new AssertionError("the model has no transactions");
             case ConsumerInput.CancelDelayed _, ConsumerInput.LanesCommitted _ ->
                     throw new AssertionError("the model has no keys and no delays");
+            case ConsumerInput.InstallProgress _ ->
+                    throw new AssertionError("the model has no following groups");
             case ConsumerInput.GroupConfigured in -> configure(in);
             case ConsumerInput.DeleteGroup in -> groups.remove(in.group());
             case ConsumerInput.MemberJoined in -> {

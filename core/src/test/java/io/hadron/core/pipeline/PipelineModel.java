@@ -97,6 +97,7 @@ final class PipelineModel {
                     outputs.subList(0, Math.min(oldestBatch, outputs.size())).clear();
             case PipelineInput.ShortenHistory in ->
                     pipeline.shortenHistory(pipeline.upgraded ? in.kept() : Integer.MAX_VALUE);
+            case PipelineInput.Restore _ -> throw new AssertionError("the model has no restores");
             case PipelineInput.MovePayloads _, PipelineInput.EndBackOffs _ -> {}
         }
         assertThat(actual.outcome()).as("model: the outcome of %s", input).isEqualTo(expected);

@@ -184,6 +184,13 @@ public enum Method {
     /** LinkNodeRequest, LinkStatusResponse. Nodes ask the leaders of mirrors. */
     LINK_NODE(132),
 
+    /** ProgressFindRequest, ProgressFindResponse. */
+    PROGRESS_FIND(140),
+    /** ProgressReadRequest, ProgressReadResponse. */
+    PROGRESS_READ(141),
+    /** ProgressInstallRequest, ProgressInstallResponse. */
+    PROGRESS_INSTALL(142),
+
     /** {@code PromoteRequest}, answered by {@code PromoteResponse}. */
     PROMOTE(150);
 

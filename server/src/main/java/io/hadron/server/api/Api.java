@@ -94,6 +94,7 @@ public final class Api {
                         AccessOperations.TABLE,
                         BackupOperations.TABLE,
                         KafkaGroupOperations.TABLE,
+                        ProgressOperations.TABLE,
                         LinkStatusOperations.TABLE,
                         SecureOperations.TABLE)
                 .flatMap(Table::rows)
@@ -107,6 +108,10 @@ public final class Api {
 
     public KafkaGroupHost kafkaGroups() {
         return handlers.kafkaGroups;
+    }
+
+    public ProgressInstalls progressInstalls() {
+        return handlers.progressInstalls;
     }
 
     public LinkAccess links() {

@@ -35,6 +35,7 @@ enum Audited {
             case "PIPELINE_FIND", "PIPELINE_FIGURES", "PIPELINE_INSTANCES" -> NOT;
             case "TX_LIST", "TX_DESCRIBE", "STATUS", "NODE_GROUPS", "AUDIT" -> NOT;
             case "TOKEN_LIST", "USER_LIST", "WHO_AM_I", "ACCESS_SYNC", "SECURITY_STATUS" -> NOT;
+            case "PROGRESS_FIND", "PROGRESS_READ" -> NOT;
             case "SECURITY_NODE" -> NOT;
             case "LINK_STATUS", "LINK_SOURCE", "LINK_NODE" -> NOT;
             default -> CHANGE;

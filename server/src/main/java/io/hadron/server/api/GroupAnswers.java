@@ -5,6 +5,7 @@ import io.hadron.control.consumer.DelayedMessages;
 import io.hadron.control.consumer.Explanations;
 import io.hadron.control.consumer.GroupOperations;
 import io.hadron.control.consumer.GroupSeek;
+import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
@@ -153,7 +154,11 @@ final class GroupAnswers {
     /**
      * A task is its only checkpoint: skipping it strands input, and repeating it doubles records.
      */
-    private static void requireMovable(GroupInfo group) throws RequestFailure {
+    private void requireMovable(GroupInfo group) throws RequestFailure {
+        Failure readOnly = ProgressInstaller.readOnly(metadata.get(), group.id());
+        if (readOnly != null) {
+            throw new RequestFailure(readOnly);
+        }
         if (group.spec().stream().isOwned()) {
             throw new RequestFailure(
                     Failures.builder(

@@ -47,6 +47,8 @@ final class Handlers {
     final PromotionAnswers promotions;
     final GroupAnswers groups;
     final KafkaGroupHost kafkaGroups;
+    final ProgressReads progressReads;
+    final ProgressInstalls progressInstalls;
     final LinkAccess links;
     final ProducerIds producerIds;
     final AuthParts auth;
@@ -95,6 +97,8 @@ final class Handlers {
         this.watches = new MetadataWatches(cluster, virtualThreads);
         this.groups = new GroupAnswers(node.self(), metadata, fresh, partitions, node.cluster());
         this.kafkaGroups = new KafkaGroupHost(node, lookup, fresh);
+        this.progressReads = new ProgressReads(lookup, fresh, kafkaGroups.nodes);
+        this.progressInstalls = new ProgressInstalls(lookup, kafkaGroups.nodes, system);
         this.links = new LinkAccess(node, lookup, fresh);
         this.schema =
                 new SchemaAnswers(

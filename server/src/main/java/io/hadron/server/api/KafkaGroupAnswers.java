@@ -75,9 +75,7 @@ record KafkaGroupAnswers(
     private Stream<NodeId> coordinators() {
         MetadataView view = metadata.get();
         StreamInfo stream = view.stream(KafkaGroupStream.NAME);
-        return stream == null
-                        || view.nodes().stream()
-                                .noneMatch(node -> node.properties().containsKey("kafkaAddress"))
+        return stream == null || !KafkaGroupNodes.anyListens(view)
                 ? Stream.empty()
                 : view.controlGroupsOf(ControlGroupKind.SPC, stream.id()).stream()
                         .map(ControlGroup::leader)

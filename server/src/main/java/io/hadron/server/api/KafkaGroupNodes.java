@@ -4,6 +4,7 @@ import io.hadron.control.consumer.OffsetLags;
 import io.hadron.control.session.Failures;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.proto.ErrorCode;
@@ -87,6 +88,7 @@ final class KafkaGroupNodes {
                 case DESCRIBE -> addTo(response.getPageBuilder(), request.getDescribe());
                 case COMMIT -> desk().commit(request.getCommit());
                 case DELETE -> desk().delete(request.getDelete());
+                case COPIES -> response.addAllCopied(desk().install(request.getCopies()));
                 case ORDER_NOT_SET ->
                         response.addAllLags(
                                 ShardCalls.await(
@@ -162,7 +164,12 @@ final class KafkaGroupNodes {
         return KafkaLag.newBuilder().setProblem(problem).build();
     }
 
-    private KafkaGroupDesk desk() throws RequestFailure {
+    static boolean anyListens(MetadataView view) {
+        return view.nodes().stream()
+                .anyMatch(each -> each.properties().containsKey("kafkaAddress"));
+    }
+
+    KafkaGroupDesk desk() throws RequestFailure {
         KafkaGroupDesk known = desk;
         if (known == null) {
             throw new RequestFailure(

@@ -4,6 +4,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.proto.ErrorCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -47,8 +48,24 @@ final class ShardCalls {
             }
             throw new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
-            throw new RequestFailure(
-                    ErrorCode.TIMEOUT, "a partition did not answer within " + TIMEOUT_MS + " ms");
+            throw timeout();
         }
+    }
+
+    /** Waits for all questions within one time limit, and fails those that are still open. */
+    static void settle(Collection<? extends CompletableFuture<?>> questions)
+            throws InterruptedException {
+        try {
+            CompletableFuture.allOf(questions.toArray(CompletableFuture<?>[]::new))
+                    .get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException _) {
+            RequestFailure late = timeout();
+            questions.forEach(question -> question.completeExceptionally(late));
+        }
+    }
+
+    private static RequestFailure timeout() {
+        return new RequestFailure(
+                ErrorCode.TIMEOUT, "a partition did not answer within " + TIMEOUT_MS + " ms");
     }
 }

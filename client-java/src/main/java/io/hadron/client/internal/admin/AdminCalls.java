@@ -29,6 +29,7 @@ import io.hadron.client.admin.TransactionInfo;
 import io.hadron.client.admin.TransactionList;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.pipeline.PipelineCalls;
+import io.hadron.client.internal.progress.ProgressCalls;
 import io.hadron.client.internal.transaction.TransactionQueries;
 import io.hadron.proto.frame.Method;
 import java.time.Duration;
@@ -57,6 +58,10 @@ public final class AdminCalls implements Admin {
 
     public LinkCalls links() {
         return new LinkCalls(calls);
+    }
+
+    public ProgressCalls progress() {
+        return new ProgressCalls(lane);
     }
 
     /** Returns the calls with another request timeout, on the same connections. */

@@ -87,7 +87,8 @@ final class ReceivedTask implements StageTask {
     /** Holds the pipeline's id, because a stream that is created again has the same offsets. */
     @Override
     public String idempotencyKey() {
-        return pipeline() + "@" + session.pipeline.getId() + "/" + instance() + "/" + stage();
+        long id = head.getKeyId() != 0 ? head.getKeyId() : session.pipeline.getId();
+        return pipeline() + "@" + id + "/" + instance() + "/" + stage();
     }
 
     @Override

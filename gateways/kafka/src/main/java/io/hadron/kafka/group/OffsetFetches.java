@@ -68,6 +68,11 @@ record OffsetFetches(Coordinator coordinator) {
                     if (found.errorCode() != 0) {
                         return found;
                     }
+                    found.topics().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .filter(offset ->
+                                    offset.committedLeaderEpoch() == OffsetInstalls.COPIED)
+                            .forEach(offset -> offset.setCommittedLeaderEpoch(-1));
                     var shown =
                             found.topics().stream()
                                     .filter(topic ->

@@ -8,9 +8,13 @@ import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.kafka.group.coordinator.Coordinator;
 import io.hadron.kafka.topic.Topics;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.KafkaCopied;
+import io.hadron.proto.wire.KafkaCopies;
 import io.hadron.proto.wire.KafkaGroupState;
 import io.hadron.proto.wire.KafkaPosition;
 import io.hadron.proto.wire.KafkaStreamPositions;
+import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressPage;
 import io.hadron.server.api.KafkaGroupDesk;
 import io.hadron.server.api.RequestFailure;
 import io.hadron.server.kafka.KafkaHost;
@@ -167,7 +171,23 @@ record OperatorDesk(KafkaHost host, Coordinator coordinator) implements KafkaGro
         return coordinator.keys() >= coordinator.keyLimit() / 10 * 9;
     }
 
-    private GroupCoordinator of(String id) throws InterruptedException {
+    @Override
+    public ProgressPage offsets(
+            int partition, ProgressEntry after, KafkaGroupDesk.Selection selection)
+            throws RequestFailure, InterruptedException {
+        return translated(
+                "",
+                () ->
+                        new OffsetReading(host.metadata(), coordinator, selection)
+                                .page(partition, after));
+    }
+
+    @Override
+    public List<KafkaCopied> install(KafkaCopies copies) throws InterruptedException {
+        return new OffsetInstalls(this, copies.getRenew()).install(copies.getCopiesList());
+    }
+
+    GroupCoordinator of(String id) throws InterruptedException {
         GroupCoordinator groups = coordinator.of(KafkaGroupStream.partitionOf(id));
         coordinator.awaitTopics();
         return groups;
@@ -187,7 +207,7 @@ record OperatorDesk(KafkaHost host, Coordinator coordinator) implements KafkaGro
         }
     }
 
-    private RequestFailure failure(String id, ApiException cause) {
+    RequestFailure failure(String id, Throwable cause) {
         String node = "node " + host.self();
         return switch (Errors.forException(cause)) {
             case GROUP_ID_NOT_FOUND, INVALID_GROUP_ID -> KafkaGroupDesk.unknown(id);
@@ -211,7 +231,7 @@ record OperatorDesk(KafkaHost host, Coordinator coordinator) implements KafkaGro
         };
     }
 
-    private static RequestContext context(ApiKeys key) {
+    static RequestContext context(ApiKeys key) {
         return new RequestContext(
                 new RequestHeader(key, key.latestVersion(false), "hadron", 0),
                 "",

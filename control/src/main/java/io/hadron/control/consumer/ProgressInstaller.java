@@ -1,0 +1,249 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.consumer.ConsumerInput;
+import io.hadron.core.consumer.GroupProgress;
+import io.hadron.core.consumer.GroupReport;
+import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.pipeline.PipelineInput;
+import io.hadron.core.pipeline.PipelineProgress;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.KafkaCopiedOffset;
+import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressInstalled;
+import java.util.Collection;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Installs progress in a partition of a mirror. Members and installs are admitted on one shard by
+ * the same metadata, so no install follows a member. Shard thread only.
+ *
+ * @param epoch of the copy for which a link has read the progress, or {@link #RESTORE}
+ */
+public record ProgressInstaller(
+        StreamController partition, @Nullable ConsumerController controller, long epoch) {
+    public static final long RESTORE = -1;
+
+    private static final int RANGE_BYTES = 48;
+
+    /** A group may always take this many ranges, whatever the heap. */
+    private static final int FREE_RANGES = 256;
+
+    /** Returns why a group takes no members, seeks and cancellations, or null. */
+    public static @Nullable Failure readOnly(MetadataView view, ObjectId id) {
+        SchemaObject.GroupInfo group = view.group(id);
+        SchemaObject.StreamInfo stream =
+                group == null || !group.spec().mirror() ? null : view.stream(group.streamId());
+        MirrorSpec mirror = stream == null ? null : stream.spec().mirror();
+        if (group == null || stream == null || mirror == null) {
+            return null;
+        }
+        String advice =
+                switch (mirror) {
+                    case MirrorSpec.Linked linked ->
+                            "Use a group of another name, or take over with: hadron link promote "
+                                    + linked.link()
+                                    + " "
+                                    + stream.name();
+                    case MirrorSpec.Restored _ ->
+                            "Wait for hadron backup restore, or run that command again.";
+                };
+        return Failures.builder(
+                        ErrorCode.READ_ONLY_MIRROR,
+                        "the group " + group.name() + " follows the group of " + mirror.source())
+                .setAdvice(advice)
+                .build();
+    }
+
+    /** Replaces the progress of a following group, and answers after the commit. */
+    public void group(ProgressEntry entry, Reply<ProgressInstalled> reply) {
+        GroupProgress progress = parse(entry, () -> ProgressWire.group(entry), reply);
+        ConsumerController leader = progress == null ? null : leader(entry, reply);
+        if (progress == null || leader == null) {
+            return;
+        }
+        SchemaObject.GroupInfo group = named(view().groupsOf(partition.place().stream()), entry);
+        GroupReport report = group == null ? null : leader.machine().report(group.id());
+        if (group == null || report == null) {
+            reply.fail(ProgressReader.starting(partition, entry.getName()));
+        } else if (!group.spec().mirror()) {
+            reply.fail(refused("the group " + group.name() + " is local"));
+        } else if (!fits(progress, report.heapBytes())) {
+            reply.fail(
+                    Failures.of(
+                            ErrorCode.LIMIT_EXCEEDED,
+                            "the unfinished messages of "
+                                    + group.name()
+                                    + " on "
+                                    + partition.place()
+                                    + " do not fit the heap; raise HADRON_HEAP"));
+        } else {
+            // The machine hears of the end only once a turn.
+            leader.leader().step(new ConsumerInput.LogAdvanced(partition.log().committedEnd()));
+            GroupOperations.change(
+                    leader,
+                    new ConsumerInput.InstallProgress(group.id(), progress),
+                    Reply.of(
+                            _ -> reply.answer(ProgressInstalled.getDefaultInstance()),
+                            reply::fail));
+        }
+    }
+
+    private boolean fits(GroupProgress progress, long heldBytes) {
+        long ranges = progress.unfinished().size() + progress.cancelled().count();
+        return ranges <= FREE_RANGES
+                || ranges * RANGE_BYTES <= heldBytes + partition.heap().backlogRoom(heldBytes);
+    }
+
+    /**
+     * Replaces the progress of a pipeline whose input is being restored.
+     *
+     * @param newKeyId a positive random number, for the idempotency keys of later events
+     */
+    public void pipeline(ProgressEntry entry, long newKeyId, Reply<ProgressInstalled> reply) {
+        PipelineProgress progress =
+                parse(
+                        entry,
+                        () ->
+                                ProgressWire.pipeline(entry)
+                                        .endingAt(partition.log().committedEnd(), newKeyId),
+                        reply);
+        OffsetRanges instances =
+                progress == null
+                        ? null
+                        : parse(
+                                entry,
+                                () -> ProgressWire.ranges(entry.getDetails().getInstancesList()),
+                                reply);
+        if (progress != null && instances != null && leader(entry, reply) != null) {
+            new MissingRecords(
+                            partition,
+                            instances,
+                            Reply.of(lost -> restore(entry, progress, lost, reply), reply::fail))
+                    .search(0);
+        }
+    }
+
+    private void restore(
+            ProgressEntry entry,
+            PipelineProgress progress,
+            OffsetRanges lost,
+            Reply<ProgressInstalled> reply) {
+        ConsumerController leader = leader(entry, reply);
+        if (leader == null) {
+            return;
+        }
+        SchemaObject pipeline = named(PipelineTerm.defined(partition), entry);
+        PipelineTerm term = leader.pipelines();
+        PipelineView known =
+                term == null || pipeline == null ? null : term.view().pipeline(pipeline.id());
+        if (term == null || pipeline == null || known == null) {
+            reply.fail(ProgressReader.starting(partition, entry.getName()));
+        } else if (epoch != RESTORE || known.counts().started() > 0) {
+            reply.fail(refused("the pipeline " + known.name() + " is local"));
+        } else {
+            term.restore(new PipelineInput.Restore(pipeline.id(), progress, lost.count()));
+            leader.afterCommit(
+                    ProgressInstalled.newBuilder().addAllLost(ProgressWire.set(lost)).build(),
+                    reply);
+        }
+    }
+
+    /** Moves an offset into the log, since Kafka's consumers leave any other one for the newest. */
+    public void kafkaOffset(ProgressEntry entry, Reply<KafkaCopiedOffset> reply) {
+        Failure refusal = refusal();
+        if (refusal != null) {
+            reply.fail(refusal);
+            return;
+        }
+        KafkaOffsets log = new KafkaOffsets(partition);
+        long offset =
+                entry.getHead() < 0
+                        ? -1
+                        : Math.clamp(entry.getHead(), log.start(), log.highWatermark());
+        reply.answer(
+                KafkaCopiedOffset.newBuilder()
+                        .setPartition(partition.place().index())
+                        .setOffset(offset)
+                        .setMetadata(offset == entry.getHead() ? entry.getKafkaMetadata() : "")
+                        .build());
+    }
+
+    /** Returns the controller if it may install now, and else reports the reason. */
+    private @Nullable ConsumerController leader(ProgressEntry entry, Reply<?> reply) {
+        Failure refusal = refusal();
+        if (refusal != null) {
+            reply.fail(refusal);
+        } else if (controller == null) {
+            reply.fail(ProgressReader.starting(partition, entry.getName()));
+        } else if (!controller.isLeading()) {
+            reply.fail(controller.notLeading());
+        } else {
+            return controller;
+        }
+        return null;
+    }
+
+    private @Nullable Failure refusal() {
+        SchemaObject.StreamInfo stream = view().stream(partition.place().stream());
+        if (stream == null || !partition.isServing()) {
+            return partition.notServing();
+        }
+        if (!stream.spec().isMirror()) {
+            return refused("the stream is no mirror");
+        }
+        if (epoch == RESTORE) {
+            return stream.spec().mirror() instanceof MirrorSpec.Restored
+                    ? null
+                    : refused("a link fills the stream");
+        }
+        return stream.copy().epoch() == epoch
+                        && stream.copy().part(partition.place().index()).stop() == null
+                ? null
+                : refused("the copy has stopped, or has another source");
+    }
+
+    private Failure refused(String reason) {
+        return Failures.of(
+                ErrorCode.IMPORT_REFUSED, partition.place() + " takes no progress: " + reason);
+    }
+
+    private MetadataView view() {
+        return partition.post().metadata();
+    }
+
+    private static <T extends SchemaObject> @Nullable T named(
+            Collection<T> owners, ProgressEntry entry) {
+        return owners.stream()
+                .filter(owner -> owner.ref().name().equals(entry.getName()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static <T> @Nullable T parse(ProgressEntry entry, Supplier<T> parser, Reply<?> reply) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException e) {
+            reply.fail(
+                    Failures.of(
+                            ErrorCode.INVALID_REQUEST,
+                            "the progress of "
+                                    + Names.quoted(entry.getName())
+                                    + " is malformed: "
+                                    + e.getMessage()));
+            return null;
+        }
+    }
+}

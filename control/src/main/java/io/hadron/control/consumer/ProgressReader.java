@@ -1,0 +1,147 @@
+package io.hadron.control.consumer;
+
+import io.hadron.control.pipeline.PipelineTerm;
+import io.hadron.control.session.Failures;
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.consumer.ConsumerMachine;
+import io.hadron.core.consumer.GroupProgress;
+import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.model.Names;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.pipeline.PipelineView;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.ProgressDetails;
+import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressOwner;
+import io.hadron.proto.wire.ProgressPage;
+import java.util.List;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one page of the committed progress of a partition. Shard thread only. */
+public final class ProgressReader {
+    private final StreamController partition;
+    private final @Nullable ConsumerController controller;
+    private final IntPredicate room;
+    private final ProgressPage.Builder page = ProgressPage.newBuilder();
+
+    /**
+     * @param room takes the bytes of an entry; false ends the page before that entry
+     */
+    public ProgressReader(
+            StreamController partition,
+            @Nullable ConsumerController controller,
+            IntPredicate room) {
+        this.partition = partition;
+        this.controller = controller;
+        this.room = room;
+    }
+
+    /**
+     * Reads groups and pipelines of the partition's stream. A deposed leader may answer, in its
+     * term.
+     */
+    public void read(List<? extends SchemaObject> owners, Reply<ProgressPage> reply) {
+        if (!partition.isServing()) {
+            reply.fail(partition.notServing());
+            return;
+        }
+        page.setGroup(partition.log().group()).setTerm(partition.log().term());
+        if (owners.isEmpty()) {
+            reply.answer(page.build());
+            return;
+        }
+        if (controller == null || !controller.isLeading()) {
+            reply.fail(
+                    controller == null
+                            ? starting(partition, owners.getFirst().ref().name())
+                            : controller.notLeading());
+            return;
+        }
+        page.setConsumerLog(controller.log().group()).setConsumerTerm(controller.log().term());
+        for (SchemaObject owner : owners) {
+            if (page.getMore() || !room.test(0)) {
+                page.setMore(true);
+                break;
+            }
+            if (!(owner instanceof SchemaObject.GroupInfo
+                    ? addGroup(controller.machine(), owner)
+                    : addPipeline(controller.pipelines(), owner))) {
+                reply.fail(starting(partition, owner.ref().name()));
+                return;
+            }
+        }
+        controller.afterCommit(page.build(), reply);
+    }
+
+    static Failure starting(StreamController partition, String name) {
+        return Failures.of(
+                ErrorCode.UNAVAILABLE,
+                Names.quoted(name) + " is starting on " + partition.place() + ", or was deleted");
+    }
+
+    private boolean addGroup(ConsumerMachine machine, SchemaObject group) {
+        GroupProgress progress = machine.progress(group.id());
+        if (progress == null) {
+            return false;
+        }
+        ProgressEntry.Builder entry =
+                entry(group, progress).setPaused(machine.isPaused(group.id()));
+        entry.getDetailsBuilder().addAllCancelled(ProgressWire.set(progress.cancelled()));
+        add(entry.build());
+        return true;
+    }
+
+    private boolean addPipeline(@Nullable PipelineTerm term, SchemaObject pipeline) {
+        PipelineView view = term == null ? null : term.view().pipeline(pipeline.id());
+        if (view == null) {
+            return false;
+        }
+        OffsetRanges.Builder builder = OffsetRanges.builder();
+        view.unfinishedInstances().forEachOrdered(builder::add);
+        OffsetRanges instances = builder.build();
+        ProgressEntry.Builder entry =
+                entry(
+                                pipeline,
+                                new GroupProgress(
+                                        view.head(),
+                                        instances.plus(OffsetRanges.covering(view.undecided()))))
+                        .setOwner(ProgressOwner.OWNER_PIPELINE)
+                        .setPaused(view.isPaused());
+        ProgressDetails.Builder details = entry.getDetailsBuilder();
+        details.addAllInstances(
+                ProgressWire.set(new GroupProgress(view.head(), instances).limited().unfinished()));
+        view.keyIds().forEach((from, id) -> details.addKeyIds(from).addKeyIds(id));
+        add(entry.build());
+        return true;
+    }
+
+    private ProgressEntry.Builder entry(SchemaObject owner, GroupProgress whole) {
+        GroupProgress progress = whole.limited();
+        if (progress.head() < whole.head()) {
+            page.addWarnings(
+                    owner.ref()
+                            + " has more than "
+                            + GroupProgress.MAX_RANGES
+                            + " unfinished ranges on "
+                            + partition.place()
+                            + "; its copy repeats the messages after them");
+        }
+        return ProgressEntry.newBuilder()
+                .setStream(partition.place().stream().value())
+                .setPartition(partition.place().index())
+                .setName(owner.ref().name())
+                .setHead(progress.head())
+                .addAllUnfinished(ProgressWire.set(progress.unfinished()));
+    }
+
+    private void add(ProgressEntry entry) {
+        if (room.test(entry.getSerializedSize())) {
+            page.addEntries(entry);
+        } else {
+            page.setMore(true);
+        }
+    }
+}
