@@ -43,3 +43,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: shop, connector: inbox}
             exp_annotations: {summary: "Work is parked. See hadron connector parked shop/inbox."}
+
+  - name: a stopped mirror does not count as a slow link
+    interval: 1m
+    input_series:
+      - {series: 'hadron_mirror_stopped{link="eu", namespace="shop", stream="orders"}', values: 0x10 1x10}
+      - {series: 'hadron_mirror_lag_seconds{link="eu", namespace="shop", stream="orders"}', values: 900x20}
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: HadronLinkBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, link: eu}
+            exp_annotations: {summary: "Mirrors are more than a minute behind their source. See hadron link status eu."}
+      - {eval_time: 15m, alertname: HadronLinkBehind, exp_alerts: []}

@@ -114,6 +114,28 @@ groups:
         annotations:
           summary: "Instances are parked. See hadron pipeline instances {{ $labels.namespace }}/{{ $labels.pipeline }} --parked."
 
+      - alert: HadronMirrorStopped
+        expr: sum by (link, namespace, stream) (hadron_mirror_stopped) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The mirror {{ $labels.namespace }}/{{ $labels.stream }} has stopped for good. See hadron link status {{ $labels.link }}."
+
+      - alert: HadronLinkBehind
+        expr: max by (link) (hadron_mirror_lag_seconds unless hadron_mirror_stopped > 0) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Mirrors are more than a minute behind their source. See hadron link status {{ $labels.link }}."
+
+      - alert: HadronMirrorLostOffsets
+        expr: >-
+          sum by (link, namespace, stream) (hadron_mirror_lost_offsets)
+          > sum by (link, namespace, stream) (hadron_mirror_lost_offsets offset 1h)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The source of {{ $labels.namespace }}/{{ $labels.stream }} has deleted records before they were copied. Raise its retention."
+
       - alert: HadronCertificateExpires
         expr: hadron_tls_certificate_due > 0
         for: 5m

@@ -15,6 +15,9 @@ public sealed interface CopyInput {
      */
     record Barred(CopyState state, String problem) implements Verdict {}
 
+    /** The mirror has reported its committed end outside an attempt, for the status. */
+    record Found(long end, long lostOffsets) implements CopyInput {}
+
     /** An answer to an effect. */
     sealed interface OfAttempt extends CopyInput {
         long attempt();

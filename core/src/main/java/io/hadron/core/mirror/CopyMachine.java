@@ -56,13 +56,14 @@ public final class CopyMachine {
     }
 
     public List<CopyEffect> step(CopyInput input, long nowMs) {
-        if (phase == Phase.STOPPED
-                || (input instanceof CopyInput.OfAttempt of && !isRunning(of.attempt()))) {
+        if (input instanceof CopyInput.OfAttempt of && !isRunning(of.attempt())) {
             return List.of();
         }
         return switch (input) {
             case CopyInput.Admitted _ -> begin(nowMs);
             case CopyInput.Barred(CopyState why, String text) -> barred(why, text);
+            case CopyInput.Found found ->
+                    isRunning(attempt) ? List.of() : reach(found.end(), found.lostOffsets());
             case CopyInput.Stored stored -> stored(stored);
             case CopyInput.Opened opened -> opened(opened.unproven());
             case CopyInput.Pushed pushed -> pushed(pushed, nowMs);
@@ -84,7 +85,7 @@ public final class CopyMachine {
     }
 
     private List<CopyEffect> barred(CopyState why, String text) {
-        if (why.isStop()) {
+        if (why.isStop() && phase != Phase.STOPPED) {
             return stop(why, text);
         }
         if (phase == Phase.WAITING) {
@@ -98,13 +99,7 @@ public final class CopyMachine {
         if (!located && stored.end() <= end) {
             return List.of();
         }
-        List<CopyEffect> effects = new ArrayList<>();
-        if (end >= 0 && stored.lostOffsets() > lostOffsets) {
-            effects.add(new CopyEffect.Lost(stored.lostOffsets() - lostOffsets));
-        }
-        end = stored.end();
-        lostOffsets = stored.lostOffsets();
-        lag.reached(end);
+        List<CopyEffect> effects = reach(stored.end(), stored.lostOffsets());
         if (located) {
             phase = Phase.OPENING;
             next = end;
@@ -112,6 +107,17 @@ public final class CopyMachine {
         } else {
             worked();
         }
+        return effects;
+    }
+
+    private List<CopyEffect> reach(long stored, long lost) {
+        List<CopyEffect> effects = new ArrayList<>();
+        if (end >= 0 && lost > lostOffsets) {
+            effects.add(new CopyEffect.Lost(lost - lostOffsets));
+        }
+        end = stored;
+        lostOffsets = lost;
+        lag.reached(end);
         return effects;
     }
 

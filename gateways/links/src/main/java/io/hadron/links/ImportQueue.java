@@ -1,0 +1,51 @@
+package io.hadron.links;
+
+import io.hadron.client.internal.copy.CopiedPart;
+import io.hadron.core.mirror.CopyPace;
+import io.hadron.core.model.DataSize;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the pushes of one link back to its rate, in the order of their arrival. Link thread only.
+ */
+final class ImportQueue {
+    private record Entry(PartitionCopy copy, CopiedPart part) {}
+
+    private final LinkThread thread;
+    private final Deque<Entry> waiting = new ArrayDeque<>();
+    final CopyPace pace;
+    private boolean scheduled;
+
+    ImportQueue(LinkThread thread, @Nullable DataSize rate) {
+        this.thread = thread;
+        this.pace = new CopyPace(rate == null ? Long.MAX_VALUE : rate.bytes());
+    }
+
+    void add(PartitionCopy copy, CopiedPart part) {
+        waiting.add(new Entry(copy, part));
+        if (!scheduled) {
+            drain();
+        }
+    }
+
+    void drop(PartitionCopy copy) {
+        waiting.removeIf(entry -> entry.copy().equals(copy));
+    }
+
+    private void drain() {
+        scheduled = false;
+        while (!waiting.isEmpty()) {
+            long now = LinkThread.nowMs();
+            if (pace.waitMs(now) > 0) {
+                scheduled = true;
+                thread.later(pace.waitMs(now), this::drain);
+                return;
+            }
+            Entry next = waiting.remove();
+            pace.spend(next.part().batches().remaining(), now);
+            next.copy().store(next.part());
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package io.hadron.links;
+
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.copy.CopiedPart;
+import io.hadron.client.internal.copy.CopyListener;
+import io.hadron.client.internal.copy.CopyReader;
+import io.hadron.client.internal.copy.CopyRequest;
+import io.hadron.control.session.HeapPayload;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.core.mirror.CopyEffect;
+import io.hadron.core.mirror.CopyInput;
+import io.hadron.core.mirror.CopyInput.Barred;
+import io.hadron.core.mirror.CopyMachine;
+import io.hadron.core.mirror.CopyState;
+import io.hadron.core.mirror.CopyStatus;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.Continuity;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.ImportRequest;
+import io.hadron.proto.wire.ImportResponse;
+import io.hadron.server.audit.AuditEvent;
+import io.hadron.server.link.LinkHost;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the effects of one partition's {@link CopyMachine}. Link thread only. */
+final class PartitionCopy {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionCopy.class);
+    private static final Payload NO_BATCHES = new HeapPayload(ByteBuffer.allocate(0));
+
+    /** The way of an attempt's batches. */
+    record Way(HadronClient client, int windowBytes, ImportQueue queue) {}
+
+    final long group;
+    final int partition;
+    final CopyMachine machine;
+    private final LinkHost host;
+    private final LinkThread thread;
+    private Mirror mirror;
+    private @Nullable Way way;
+    private @Nullable CopyReader reader;
+    private ImportResponse stored = ImportResponse.getDefaultInstance();
+    private boolean needsEnd = true;
+    private volatile @Nullable Listener listener;
+
+    PartitionCopy(
+            LinkHost host, LinkThread thread, Mirror mirror, ControlGroup group, long heldAtMs) {
+        this.host = host;
+        this.thread = thread;
+        this.mirror = mirror;
+        this.group = group.id().value();
+        this.partition = group.partition();
+        this.machine = new CopyMachine(heldAtMs);
+    }
+
+    Mirror mirror() {
+        return mirror;
+    }
+
+    CopyStatus status() {
+        return machine.status(LinkThread.nowMs());
+    }
+
+    /** Returns the source's term of the open channel, or -1. Any thread. */
+    long provenTerm() {
+        Listener open = listener;
+        return open == null ? -1 : open.term;
+    }
+
+    void update(Mirror now) {
+        mirror = now;
+        Barred stop = now.stop(partition);
+        if (stop != null) {
+            step(stop);
+        }
+    }
+
+    void judged(CopyInput.Verdict verdict, Way next) {
+        // A larger window can wait for the next attempt. A smaller one protects the heap.
+        if (way != null
+                && (!way.client().equals(next.client())
+                        || next.windowBytes() < way.windowBytes())) {
+            interrupt("the link connects again");
+        }
+        if (!machine.isRunning(machine.attempt())) {
+            way = next;
+        }
+        step(verdict);
+    }
+
+    void interrupt(String why) {
+        step(new CopyInput.SourceFailed(machine.attempt(), CopyState.UNREACHABLE, why));
+    }
+
+    /** The status shows the mirror's end while the source is away too. */
+    void findEnd() {
+        if (needsEnd && !machine.isRunning(machine.attempt())) {
+            needsEnd = false;
+            append(
+                    0,
+                    NO_BATCHES,
+                    end -> step(new CopyInput.Found(end.getEnd(), proof(end).lostOffsets())),
+                    _ -> needsEnd = true);
+        }
+    }
+
+    void step(CopyInput input) {
+        step(input, null);
+    }
+
+    private void step(CopyInput input, @Nullable CopiedPart part) {
+        try {
+            for (CopyEffect effect : machine.step(input, LinkThread.nowMs())) {
+                perform(effect, part);
+            }
+        } catch (RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void perform(CopyEffect effect, @Nullable CopiedPart part) {
+        switch (effect) {
+            case CopyEffect.Locate _ -> appendInAttempt(0, NO_BATCHES, () -> {});
+            case CopyEffect.Read(long attempt) -> read(attempt);
+            case CopyEffect.Import _ ->
+                    Objects.requireNonNull(way).queue().add(this, Objects.requireNonNull(part));
+            case CopyEffect.Close _ -> close();
+            // MirrorNotes finds stops and losses in the status, and stores them.
+            case CopyEffect.Stop(CopyState state, String problem) -> {
+                if (mirror.stop(partition) == null) {
+                    audit("MIRROR_STOPPED", state.word() + ": " + problem);
+                }
+            }
+            case CopyEffect.Lost(long offsets) ->
+                    audit(
+                            "MIRROR_LOST_OFFSETS",
+                            "the source had deleted "
+                                    + offsets
+                                    + " offsets before they were copied");
+            case CopyEffect.Unproven(String reason) ->
+                    audit(
+                            "MIRROR_UNPROVEN",
+                            "the copy goes on without a proof of continuity: " + reason);
+        }
+    }
+
+    private void read(long attempt) {
+        Way over = Objects.requireNonNull(way);
+        CopyRequest request =
+                CopyRequest.following(
+                        Objects.requireNonNull(mirror.pin()).streamId(), partition, proof(stored));
+        Listener next = new Listener(attempt);
+        listener = next;
+        reader =
+                ClientRuntime.copies(over.client())
+                        .read(mirror.source(), request, over.windowBytes(), next);
+    }
+
+    /** Appends a push of the running attempt. Its bytes return to the window after their commit. */
+    void store(CopiedPart part) {
+        try {
+            // The tail cache keeps the batches, and its limit is one of direct memory.
+            Payload batches = host.buffers().allocate(part.batches().remaining());
+            batches.bytes().put(0, part.batches(), part.batches().position(), batches.size());
+            appendInAttempt(stored.getTerm(), batches, part.done());
+        } catch (RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void appendInAttempt(long term, Payload batches, Runnable done) {
+        long attempt = machine.attempt();
+        append(
+                term,
+                batches,
+                answer -> {
+                    done.run();
+                    if (machine.isRunning(attempt)) {
+                        stored = answer;
+                        step(
+                                new CopyInput.Stored(
+                                        attempt, answer.getEnd(), proof(answer).lostOffsets()));
+                    }
+                },
+                failure ->
+                        step(
+                                new CopyInput.MirrorFailed(
+                                        attempt,
+                                        SourceErrors.cut(
+                                                "the mirror takes no records ("
+                                                        + ErrorCode.of(failure.getCode())
+                                                        + "): "
+                                                        + failure.getMessage()))));
+    }
+
+    private void append(
+            long term,
+            Payload batches,
+            Consumer<ImportResponse> answered,
+            Consumer<Failure> failed) {
+        ImportRequest request = ImportRequest.newBuilder().setGroup(group).setTerm(term).build();
+        Reply<ImportResponse> reply =
+                Reply.of(
+                        answer -> thread.execute(() -> answered.accept(answer)),
+                        failure -> thread.execute(() -> failed.accept(failure)));
+        host.api().mirrorImports().append(request, batches, reply);
+    }
+
+    private void failed(RuntimeException e) {
+        LOG.warn("mirror {}/{} repeats its attempt", mirror.name(), partition, e);
+        step(new CopyInput.MirrorFailed(machine.attempt(), SourceErrors.cut(e.toString())));
+    }
+
+    private void close() {
+        listener = null;
+        needsEnd = true;
+        if (reader != null) {
+            reader.close();
+            reader = null;
+            Objects.requireNonNull(way).queue().drop(this);
+        }
+    }
+
+    private void audit(String method, String text) {
+        LOG.warn("mirror {}/{}: {}", mirror.name(), partition, text);
+        host.api()
+                .audit()
+                .record(
+                        AuditEvent.byNode(method, List.of("Stream/" + mirror.name()))
+                                .withDetail("partition " + partition + ": " + text));
+    }
+
+    private static Continuity proof(ImportResponse answer) {
+        return Continuity.decode(answer.getProof().toByteArray());
+    }
+
+    /** Runs on the client's event loop. */
+    private final class Listener implements CopyListener {
+        private final long attempt;
+        private volatile long term = -1;
+
+        private Listener(long attempt) {
+            this.attempt = attempt;
+        }
+
+        @Override
+        public void opened(String unproven) {
+            thread.execute(() -> step(new CopyInput.Opened(attempt, SourceErrors.cut(unproven))));
+        }
+
+        @Override
+        public void pushed(CopiedPart part) {
+            term = part.source().term();
+            var push =
+                    new CopyInput.Pushed(
+                            attempt, part.offset(), part.next(), part.source().committedEnd());
+            thread.execute(() -> step(push, part));
+        }
+
+        /** The link looks for the source once, instead of once for each partition. */
+        @Override
+        public void interrupted(HadronException why) {
+            failed(why);
+        }
+
+        @Override
+        public void failed(HadronException why) {
+            term = -1;
+            Barred barred = SourceErrors.of(why);
+            thread.execute(() ->
+                    step(new CopyInput.SourceFailed(attempt, barred.state(), barred.problem())));
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.hadron.links;
+
+import io.hadron.client.HadronClient;
+import io.hadron.client.admin.StreamMetadata.PartitionMetadata;
+import io.hadron.core.mirror.CopyInput;
+import io.hadron.core.mirror.CopyInput.Barred;
+import io.hadron.core.mirror.CopyState;
+import io.hadron.core.mirror.CopyStatus;
+import io.hadron.proto.wire.MirrorStatus;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One status that asks the source. Its fresh metadata name the leaders, so that a replaced leader
+ * cannot report an old end. Runs on a virtual thread.
+ */
+final class SourceProbe {
+    private static final long SOURCE_MS = 5_000;
+    private static final long PROGRESS_MS = 10_000;
+
+    /** Batches that are on their way need not fail a promotion. */
+    private static final long CATCH_UP_MS = 1_000;
+
+    private static final long POLL_MS = 10;
+
+    /** The finding for one partition. The end is -1 unless the verdict admits the partition. */
+    private record Seen(CopyInput.Verdict verdict, long end, int partitions) {}
+
+    private record Answer(@Nullable HadronClient client, List<Seen> partitions) {}
+
+    private final LinkThread thread;
+    private final RunningLink link;
+    private final List<PartitionCopy> copies;
+
+    SourceProbe(LinkThread thread, RunningLink link, List<PartitionCopy> copies) {
+        this.thread = thread;
+        this.link = link;
+        this.copies = copies;
+    }
+
+    List<MirrorStatus> run(boolean withProgress) {
+        List<Mirror> mirrors =
+                thread.ask(() -> copies.stream().map(PartitionCopy::mirror).toList());
+        Answer answer =
+                LinkThread.aside(() -> ask(mirrors))
+                        .orTimeout(SOURCE_MS, TimeUnit.MILLISECONDS)
+                        .exceptionally(failure ->
+                                new Answer(
+                                        null,
+                                        Collections.nCopies(
+                                                copies.size(),
+                                                new Seen(SourceErrors.of(failure), -1, 0))))
+                        .join();
+        List<Seen> seen = answer.partitions();
+        long deadline = LinkThread.nowMs() + CATCH_UP_MS;
+        while (thread.ask(
+                        () ->
+                                indexes()
+                                        .anyMatch(
+                                                i -> isBehind(copies.get(i).status(), seen.get(i))))
+                && LinkThread.nowMs() < deadline) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
+        }
+        // Progress is cut at the mirror's end, so the rows must not be newer than the progress.
+        List<Long> attempts =
+                thread.ask(() -> copies.stream().map(copy -> copy.machine.attempt()).toList());
+        List<MirrorStatus.Builder> rows =
+                thread.ask(() -> indexes().mapToObj(i -> row(copies.get(i), seen.get(i))).toList());
+        HadronClient client = answer.client();
+        if (withProgress && client != null) {
+            Map<Long, String> problems =
+                    thread.ask(() -> link.progress.next(client, copies))
+                            .completeOnTimeout(null, PROGRESS_MS, TimeUnit.MILLISECONDS)
+                            .join();
+            List<String> texts =
+                    thread.ask(() ->
+                            indexes()
+                                    .mapToObj(i ->
+                                            progressProblem(
+                                                    copies.get(i), attempts.get(i), problems))
+                                    .toList());
+            indexes().forEach(i -> StatusRows.troubled(rows.get(i), texts.get(i)));
+        }
+        return rows.stream().map(MirrorStatus.Builder::build).toList();
+    }
+
+    private Answer ask(List<Mirror> mirrors) {
+        SourceView view =
+                link.source.lookUp(mirrors.stream().map(Mirror::source).distinct().toList(), true);
+        List<CopyInput.Verdict> verdicts =
+                indexes()
+                        .mapToObj(i -> view.judge(mirrors.get(i), copies.get(i).partition))
+                        .toList();
+        Map<Integer, PartitionMetadata> admitted = new HashMap<>();
+        indexes()
+                .filter(i -> verdicts.get(i) instanceof CopyInput.Admitted)
+                .forEach(i ->
+                        admitted.put(
+                                i,
+                                Objects.requireNonNull(view.stream(mirrors.get(i)))
+                                        .partitions()
+                                        .get(copies.get(i).partition)));
+        Map<Long, Long> ends = view.ends(List.copyOf(admitted.values()));
+        List<Seen> seen = new ArrayList<>();
+        for (int i = 0; i < copies.size(); i++) {
+            PartitionMetadata at = admitted.get(i);
+            long end = at == null ? -1 : ends.getOrDefault(at.group(), -1L);
+            CopyInput.Verdict verdict =
+                    at != null && end < 0
+                            ? new Barred(
+                                    CopyState.UNREACHABLE,
+                                    "the source's partition has no leader that answers")
+                            : verdicts.get(i);
+            seen.add(new Seen(verdict, end, view.sight(mirrors.get(i)).partitions()));
+        }
+        return new Answer(view.client(), seen);
+    }
+
+    private static boolean isBehind(CopyStatus status, Seen seen) {
+        return seen.end() >= 0
+                && !status.state().isStop()
+                && (status.state() != CopyState.COPYING || status.end() < seen.end());
+    }
+
+    private static MirrorStatus.Builder row(PartitionCopy copy, Seen seen) {
+        MirrorStatus.Builder row = StatusRows.of(copy);
+        if (!row.hasSourceEnd()) {
+            return row;
+        }
+        if (seen.verdict() instanceof Barred barred) {
+            return StatusRows.barred(row, barred);
+        }
+        return row.setSourceEnd(Math.max(seen.end(), row.getSourceEnd()))
+                .setSourcePartitions(seen.partitions());
+    }
+
+    private static String progressProblem(
+            PartitionCopy copy, long attempt, @Nullable Map<Long, String> problems) {
+        if (problems == null) {
+            return "the progress of groups was not copied in time";
+        }
+        return copy.machine.isRunning(attempt)
+                ? problems.getOrDefault(copy.mirror().id().value(), "")
+                : "the connection ended while the progress of groups was copied";
+    }
+
+    private IntStream indexes() {
+        return IntStream.range(0, copies.size());
+    }
+}
