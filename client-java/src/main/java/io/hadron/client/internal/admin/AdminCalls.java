@@ -56,6 +56,10 @@ public final class AdminCalls implements Admin {
         this.cluster = new ClusterCalls(lane);
     }
 
+    PromoteCalls promotions() {
+        return new PromoteCalls(calls);
+    }
+
     public LinkCalls links() {
         return new LinkCalls(calls);
     }
