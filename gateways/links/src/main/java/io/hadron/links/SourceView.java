@@ -75,6 +75,7 @@ record SourceView(HadronClient client, SourceCalls.Streams streams) {
                 streams.found().values().stream()
                         .flatMap(one -> one.partitions().stream())
                         .map(PartitionMetadata::leader)
+                        .filter(node -> !node.isEmpty())
                         .distinct()
                         .count();
     }

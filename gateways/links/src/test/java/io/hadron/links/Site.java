@@ -257,7 +257,7 @@ final class Site implements Call, AutoCloseable {
         unchecked(() ->
                 new Waiting(this, WantedState.CAUGHT_UP)
                         .await(
-                                new ObjectNames(() -> "default", ""),
+                                new ObjectNames(() -> "default", null),
                                 "Stream/default/" + stream,
                                 this::say));
     }
