@@ -17,6 +17,7 @@ import io.hadron.cli.group.DlqCommand;
 import io.hadron.cli.group.ExplainCommand;
 import io.hadron.cli.group.GroupCommand;
 import io.hadron.cli.job.JobCommand;
+import io.hadron.cli.link.LinkCommand;
 import io.hadron.cli.outbox.OutboxCommand;
 import io.hadron.cli.pipeline.PipelineCommand;
 import io.hadron.cli.plugin.PluginCommand;
@@ -70,6 +71,7 @@ final class CommandList {
                     PluginCommand.class,
                     ClusterCommand.class,
                     NodeCommand.class,
+                    LinkCommand.class,
                     BackupCommand.class,
                     LoginCommand.class,
                     LogoutCommand.class,

@@ -26,7 +26,15 @@ final class HelpText {
         GROUPS.put("Workers", List.of("worker", "connector", "job", "plugin"));
         GROUPS.put(
                 "Operations",
-                List.of("cluster", "node", "backup", "tx", "doctor", "context", "completion"));
+                List.of(
+                        "cluster",
+                        "node",
+                        "link",
+                        "backup",
+                        "tx",
+                        "doctor",
+                        "context",
+                        "completion"));
         GROUPS.put("Access", List.of("login", "logout", "whoami", "token", "user", "certs"));
         GROUPS.put("Development", List.of("bench", "simulate", "harness", "test", "package"));
     }

@@ -52,8 +52,13 @@ public final class DdlRenderer {
 
     /** Returns the object as one YAML document, without a separator. */
     public static String yaml(SchemaObject object) {
+        return yaml(map(object));
+    }
+
+    /** The same for a document in the form of {@link #map}. */
+    public static String yaml(Map<String, Object> document) {
         StringBuilder out = new StringBuilder();
-        write(out, map(object), "");
+        write(out, document, "");
         return out.toString();
     }
 

@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.hadron.ddl.DdlRenderer;
 import io.hadron.ddl.SourceFile;
 import io.hadron.ddl.YamlException;
 import io.hadron.ddl.YamlNode;
 import io.hadron.ddl.YamlTree;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +37,27 @@ public final class RenderedYaml {
                     "cannot read a document of the node: " + e.getMessage(),
                     "hadron get with -o yaml shows it unchanged");
         }
+    }
+
+    /** Returns a document without lists as YAML. */
+    public static String write(ObjectNode document) {
+        return DdlRenderer.yaml(map(document));
+    }
+
+    private static Map<String, Object> map(JsonNode object) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        object.forEachEntry((name, field) -> fields.put(name, value(field)));
+        return fields;
+    }
+
+    private static Object value(JsonNode node) {
+        if (node.isObject()) {
+            return map(node);
+        }
+        if (node.isBoolean()) {
+            return node.booleanValue();
+        }
+        return node.canConvertToInt() ? node.intValue() : node.asText();
     }
 
     private static JsonNode json(YamlNode node) {

@@ -8,7 +8,7 @@ import io.hadron.operations.Report;
 import java.util.List;
 
 /** Prints changes as a diff for people or as JSON. */
-final class ChangePrinter {
+public final class ChangePrinter {
 
     private final Output output;
 
@@ -17,7 +17,7 @@ final class ChangePrinter {
     }
 
     /** Prints the changes, and then their problems. Returns the exit code. */
-    static int print(Session session, Report<ObjectNode> report) {
+    public static int print(Session session, Report<ObjectNode> report) {
         Output output = session.output();
         output.object(report.json(), new ChangePrinter(output)::diff);
         output.flush();

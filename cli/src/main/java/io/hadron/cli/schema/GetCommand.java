@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List objects, or show single ones.",
             "hadron get; hadron get streams; hadron get Stream/shop/orders",
-            "Roles and issuers are listed only by kind: hadron get roles",
+            "Roles, issuers and links are listed only by kind: hadron get roles",
             "-o yaml prints documents for apply."
         })
 public final class GetCommand extends CliCommand {
@@ -87,12 +87,15 @@ public final class GetCommand extends CliCommand {
                             + " partitions, "
                             + spec.path("replicas").asText()
                             + " replicas"
-                            + retention(spec.path("retention"));
+                            + retention(spec.path("retention"))
+                            + mirror(spec.path("mirror"));
+            case "Link" -> spec.path("url").asText();
             case "Group" ->
                     "on "
                             + spec.path("stream").asText()
                             + ", ordering "
                             + spec.path("ordering").asText()
+                            + (spec.has("mirror") ? ", follows the source" : "")
                             + (spec.has("deadLetter")
                                     ? ", dead letters to " + spec.path("deadLetter").asText()
                                     : "");
@@ -116,6 +119,16 @@ public final class GetCommand extends CliCommand {
                     spec.path("issuer").asText() + ", audience " + spec.path("audience").asText();
             default -> "";
         };
+    }
+
+    private static String mirror(JsonNode mirror) {
+        if (mirror.has("link")) {
+            return ", mirrors "
+                    + mirror.path("stream").asText()
+                    + " of "
+                    + mirror.path("link").asText();
+        }
+        return mirror.has("restore") ? ", being restored" : "";
     }
 
     private static String work(JsonNode spec) {

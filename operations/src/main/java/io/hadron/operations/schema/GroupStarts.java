@@ -36,6 +36,7 @@ final class GroupStarts {
         for (DesiredObject document :
                 DdlParser.parse(files, new NamespaceName(changes.namespace())).documents()) {
             if (document instanceof DesiredObject.DesiredGroup group
+                    && !group.spec().mirror()
                     && group.spec().start() instanceof StartPosition.AtOffset(long offset)) {
                 check(call, group, StartAt.offset(offset));
             }

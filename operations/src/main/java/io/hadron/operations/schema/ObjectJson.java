@@ -1,12 +1,15 @@
 package io.hadron.operations.schema;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.core.model.DataSize;
 import io.hadron.operations.Json;
 import io.hadron.operations.RenderedYaml;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +57,29 @@ public final class ObjectJson {
         node.set("labels", labels.isObject() ? labels : Json.object());
         JsonNode spec = document.path("spec");
         node.set("spec", spec.isObject() ? spec : Json.object());
+        if (spec.path("mirror").has("link")) {
+            // The document of a mirror lacks the values that follow its source.
+            JsonNode facts = facts(info);
+            node.set(
+                    "spec",
+                    ((ObjectNode) spec)
+                            .deepCopy()
+                            .put("partitions", facts.path("partitions").asLong())
+                            .put(
+                                    "maxRecordSize",
+                                    new DataSize(facts.path("maxRecordBytes").asLong())
+                                            .toString()));
+        }
         return node;
+    }
+
+    /** Returns the facts that a node sends beside the document. */
+    public static JsonNode facts(ObjectInfo info) {
+        try {
+            return Json.parse(info.json());
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static ObjectNode status(ObjectDescription description) {

@@ -19,6 +19,7 @@ public final class AdminRoutes {
                         TransactionRoutes.routes(),
                         ConnectorRoutes.routes(polls),
                         JobRoutes.routes(),
+                        LinkRoutes.routes(),
                         LinkStatusRoutes.routes(),
                         PluginRoutes.routes(),
                         PipelineRoutes.routes(polls),

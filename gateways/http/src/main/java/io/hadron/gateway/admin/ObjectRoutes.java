@@ -28,11 +28,11 @@ final class ObjectRoutes {
             Param.flag("takeOver", "Also objects that another branch manages.");
     static final Param<Boolean> DRY_RUN = Param.flag("dryRun", "Only show the changes.");
 
-    private static final Param<String> OUTPUT =
+    static final Param<String> OUTPUT =
             Param.choice("o", "With yaml, the answer is documents for apply.", "json", "yaml")
                     .orElse("json");
     private static final Param<String> KIND =
-            Param.text("kind", "Only this kind. Roles and issuers are listed only by kind.")
+            Param.text("kind", "Only this kind. Roles, issuers and links are listed only by kind.")
                     .orElse("");
     private static final Param<String> OBJECT =
             Param.text("object", "An object, such as Stream/shop/orders.").required().repeated();
@@ -63,7 +63,7 @@ final class ObjectRoutes {
                 reading("/objects/{kind}/{namespace}/{name}", "Show an object and its state.")
                         .command("describe")
                         .handle(request -> describe(request, request.path("namespace") + "/")),
-                reading("/objects/{kind}/{name}", "Show a namespace, a role or an issuer.")
+                reading("/objects/{kind}/{name}", "Show a namespace, a role, an issuer or a link.")
                         .command("describe")
                         .handle(request -> describe(request, "")),
                 reading("/streams", "List streams.")
@@ -158,11 +158,11 @@ final class ObjectRoutes {
                         request.get(IGNORE_NOT_FOUND)));
     }
 
-    private static boolean wantsYaml(Request request) {
+    static boolean wantsYaml(Request request) {
         return request.get(OUTPUT).equals("yaml");
     }
 
-    private static Answer yaml(String documents) {
+    static Answer yaml(String documents) {
         return Answer.bytes(YAML + "; charset=utf-8", documents.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,0 +1,12 @@
+package io.hadron.cli.link;
+
+import picocli.CommandLine.Command;
+
+/** {@code hadron link}. */
+@Command(
+        name = "link",
+        description = "Mirror the streams of another cluster, and take over from it.",
+        subcommands = {LinkMirrorCommand.class, LinkStatusCommand.class, LinkPromoteCommand.class})
+public final class LinkCommand {
+    private LinkCommand() {}
+}

@@ -1,0 +1,80 @@
+package io.hadron.cli.link;
+
+import io.hadron.cli.output.Format;
+import io.hadron.cli.schema.ChangePrinter;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.Confirmation;
+import io.hadron.cli.session.Session;
+import io.hadron.operations.Report;
+import io.hadron.operations.link.Mirroring;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "mirror",
+        description = {
+            "Create mirrors of a source's streams, with their settings.",
+            "Repeat the command to add the source's new streams and groups."
+        })
+final class LinkMirrorCommand extends CliCommand {
+    @Parameters(index = "0", paramLabel = "LINK", description = "Name of the link.")
+    private String link = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "PATTERN",
+            description = "Streams of the source, such as shop/orders, 'shop/*' or '*/*'.")
+    private List<String> patterns = new ArrayList<>();
+
+    @Option(
+            names = "--groups",
+            description = "Also follow their groups, Kafka's too, and mirror their dead letters.")
+    private boolean groups;
+
+    @Option(
+            names = "--dry-run",
+            description = "Only show the changes; with -o yaml, the documents.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--allow-data-loss",
+            description = "Replace local streams and groups of these names.")
+    private boolean allowDataLoss;
+
+    @Option(names = "--take-over", description = "Change objects even if a branch manages them.")
+    private boolean takeOver;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation.")
+    private boolean yes;
+
+    @Override
+    protected int run(Session session) {
+        var order =
+                new Mirroring.Order(
+                        link,
+                        patterns,
+                        session.target().namespace(),
+                        groups,
+                        allowDataLoss,
+                        takeOver);
+        if (dryRun && session.output().format() == Format.YAML) {
+            Report<String> documents = Mirroring.documents(session, order);
+            session.output().print(documents.json());
+            return session.finish(documents);
+        }
+        return ChangePrinter.print(
+                session,
+                Mirroring.apply(session, order, dryRun, losses -> confirm(session, losses)));
+    }
+
+    private void confirm(Session session, List<String> losses) {
+        losses.forEach(session::say);
+        Confirmation.require(session, yes, "Replace this data with a copy from " + link + "?");
+    }
+}

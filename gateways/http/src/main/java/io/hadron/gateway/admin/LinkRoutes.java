@@ -1,0 +1,82 @@
+package io.hadron.gateway.admin;
+
+import static io.hadron.gateway.admin.ObjectRoutes.DRY_RUN;
+import static io.hadron.gateway.admin.ObjectRoutes.OUTPUT;
+import static io.hadron.gateway.admin.ObjectRoutes.TAKE_OVER;
+
+import io.hadron.gateway.route.Answer;
+import io.hadron.gateway.route.Param;
+import io.hadron.gateway.route.Request;
+import io.hadron.gateway.route.Route;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.link.Mirroring;
+import io.hadron.operations.link.Promotion;
+import java.util.List;
+
+/** The routes of {@code hadron link mirror} and {@code promote}. */
+final class LinkRoutes {
+    private static final Param<String> PATTERN =
+            Param.text("pattern", "Streams of the source, such as shop/*.").required().repeated();
+    private static final Param<Boolean> GROUPS =
+            Param.flag("groups", "Also follow their groups, and mirror their dead letters.");
+    private static final Param<Boolean> ALLOW_DATA_LOSS =
+            Param.flag("allowDataLoss", "Replace local streams and groups of these names.");
+    private static final Param<String> STREAM =
+            Param.text("stream", "A mirror, such as shop/orders. Default: all of the link.")
+                    .repeated();
+    private static final Param<Boolean> ACCEPT_LOSS =
+            Param.flag("acceptLoss", "Also if the source is gone, or a mirror is behind.");
+
+    private LinkRoutes() {}
+
+    static List<Route> routes() {
+        return List.of(
+                Route.post("/links/{name}/mirror", "Create mirrors of a source's streams.")
+                        .command("link mirror")
+                        .params(PATTERN, GROUPS, ALLOW_DATA_LOSS, TAKE_OVER, DRY_RUN, OUTPUT)
+                        .alsoAnswers(ObjectRoutes.YAML)
+                        .listing()
+                        .handle(LinkRoutes::mirror),
+                Route.post("/links/{name}/promote", "Make mirrors writable, all or none.")
+                        .command("link promote")
+                        .params(STREAM, ACCEPT_LOSS, DRY_RUN)
+                        .listing()
+                        .handle(LinkRoutes::promote));
+    }
+
+    private static Answer mirror(Request request) {
+        var order =
+                new Mirroring.Order(
+                        request.path("name"),
+                        request.all(PATTERN),
+                        "default",
+                        request.get(GROUPS),
+                        request.get(ALLOW_DATA_LOSS),
+                        request.get(TAKE_OVER));
+        if (!ObjectRoutes.wantsYaml(request)) {
+            return Answer.json(
+                    Mirroring.apply(request, order, request.get(DRY_RUN), _ -> {}).json());
+        }
+        if (!request.get(DRY_RUN)) {
+            throw OperationFailure.usage("o=yaml only shows the documents", "Add dryRun=true.");
+        }
+        return ObjectRoutes.yaml(Mirroring.documents(request, order).json());
+    }
+
+    private static Answer promote(Request request) {
+        List<String> streams =
+                request.all(STREAM).stream()
+                        .map(name -> request.names().ref("Stream", name))
+                        .map(ref -> ref.namespace() + "/" + ref.name())
+                        .toList();
+        return Answer.report(
+                Promotion.run(
+                        request,
+                        new Promotion.Order(
+                                request.path("name"),
+                                streams,
+                                request.get(ACCEPT_LOSS),
+                                request.get(DRY_RUN)),
+                        _ -> {}));
+    }
+}

@@ -1,0 +1,191 @@
+package io.hadron.operations.link;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.RenderedYaml;
+import io.hadron.operations.Report;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Derives the documents of mirrors from the source's documents. An object that exists here keeps
+ * its own settings.
+ */
+final class MirrorDocuments {
+    private final Mirroring.Order order;
+    private final Map<ObjectRef, String> source = new LinkedHashMap<>();
+    private final Map<ObjectRef, String> local = new HashMap<>();
+    private final Map<ObjectRef, List<ObjectRef>> groupsOf = new HashMap<>();
+    private final Set<ObjectRef> visited = new HashSet<>();
+    private final Deque<ObjectRef> waiting = new ArrayDeque<>();
+    private final Map<ObjectRef, ObjectNode> documents = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+
+    MirrorDocuments(Mirroring.Order order, List<ObjectInfo> atSource, List<ObjectInfo> here) {
+        this.order = order;
+        here.forEach(object -> local.put(object.ref(), object.yaml()));
+        for (ObjectInfo object : atSource) {
+            ObjectRef ref = object.ref();
+            source.put(ref, object.yaml());
+            if (order.groups() && ref.kind().equals("Group") && !Owned.isOwned(ref.name())) {
+                groupsOf.computeIfAbsent(
+                                stream(ref, read(source, ref).at("/spec/stream")),
+                                _ -> new ArrayList<>())
+                        .add(ref);
+            }
+        }
+    }
+
+    void add(StreamPattern pattern) {
+        if (!waiting.addAll(source.keySet().stream().filter(pattern::matches).toList())) {
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
+                    "no stream of " + order.link() + " matches " + pattern,
+                    "correct the pattern, or let the link's token consume the streams");
+        }
+        while (!waiting.isEmpty()) {
+            ObjectRef stream = waiting.remove();
+            if (visited.add(stream) && mayMirror(stream)) {
+                addMirror(stream);
+                groupsOf.getOrDefault(stream, List.of()).forEach(this::addGroup);
+            }
+        }
+    }
+
+    Report<String> yaml() {
+        return Report.of(
+                documents.values().stream()
+                        .map(RenderedYaml::write)
+                        .collect(Collectors.joining("---\n")),
+                notes);
+    }
+
+    private boolean mayMirror(ObjectRef stream) {
+        JsonNode origin = read(local, stream).at("/spec/mirror");
+        if (!local.containsKey(stream)
+                || (origin.path("link").asText().equals(order.link())
+                        && origin.path("stream").asText().equals(name(stream)))) {
+            return true;
+        }
+        if (origin.isObject()) {
+            notes.add("Skipped " + name(stream) + ": it mirrors another source.");
+            return false;
+        }
+        // With links both ways, the local stream is the original of the source's stream.
+        if (read(source, stream).path("spec").has("mirror")) {
+            notes.add(
+                    "Skipped "
+                            + name(stream)
+                            + ": it exists here, and is only a mirror at "
+                            + order.link()
+                            + ".");
+            return false;
+        }
+        return true;
+    }
+
+    private void addMirror(ObjectRef stream) {
+        addPlain(new ObjectRef("Namespace", "", stream.namespace()));
+        ObjectNode spec = adopt(stream).remove(List.of("partitions", "maxRecordSize"));
+        if (!local.containsKey(stream)) {
+            spec.remove(List.of("replicas", "mirror"));
+        }
+        boolean exists = spec.has("mirror");
+        ObjectNode mirror =
+                spec.withObjectProperty("mirror")
+                        .put("link", order.link())
+                        .put("stream", name(stream));
+        if (order.groups() && (!exists || order.allowDataLoss())) {
+            mirror.put("kafkaGroups", true);
+        } else if (order.groups() && !mirror.has("kafkaGroups")) {
+            notes.add(
+                    "Kafka's groups on "
+                            + name(stream)
+                            + " do not follow. --allow-data-loss lets them overwrite local offsets.");
+        }
+    }
+
+    private void addGroup(ObjectRef group) {
+        ObjectNode spec = adopt(group).put("mirror", true);
+        spec.set("stream", read(source, group).at("/spec/stream"));
+        if (!spec.has("deadLetter")) {
+            return;
+        }
+        ObjectRef letters = stream(group, spec.path("deadLetter"));
+        if (!source.containsKey(letters)) {
+            addPlain(letters);
+            notes.add(
+                    "The dead letters of "
+                            + name(group)
+                            + " are not copied: the link's token sees no "
+                            + name(letters)
+                            + ".");
+        } else if (!local.containsKey(letters)
+                || order.allowDataLoss()
+                || read(local, letters).path("spec").has("mirror")) {
+            waiting.add(letters);
+        } else {
+            notes.add(
+                    "The dead letters of "
+                            + name(group)
+                            + " are not copied: "
+                            + name(letters)
+                            + " is a local stream.");
+        }
+    }
+
+    /** Adds the object's document, and returns its spec. */
+    private ObjectNode adopt(ObjectRef ref) {
+        ObjectNode given = read(local.containsKey(ref) ? local : source, ref);
+        // The source decides neither kind nor name, since the documents are applied with an admin's
+        // rights.
+        ObjectNode document = header(ref);
+        if (given.at("/metadata/labels") instanceof ObjectNode labels) {
+            document.withObjectProperty("metadata").set("labels", labels);
+        }
+        documents.put(ref, document);
+        return document.putObject("spec").setAll(given.withObjectProperty("spec"));
+    }
+
+    private void addPlain(ObjectRef ref) {
+        if (!local.containsKey(ref)) {
+            documents.putIfAbsent(ref, header(ref));
+        }
+    }
+
+    private static ObjectNode header(ObjectRef ref) {
+        ObjectNode document = Json.object().put("kind", ref.kind());
+        ObjectNode metadata = document.putObject("metadata");
+        if (!ref.namespace().isEmpty()) {
+            metadata.put("namespace", ref.namespace());
+        }
+        metadata.put("name", ref.name());
+        return document;
+    }
+
+    private static ObjectNode read(Map<ObjectRef, String> cluster, ObjectRef ref) {
+        return RenderedYaml.read(cluster.getOrDefault(ref, ""));
+    }
+
+    private static ObjectRef stream(ObjectRef group, JsonNode name) {
+        return new ObjectRef("Stream", group.namespace(), name.asText());
+    }
+
+    static String name(ObjectRef ref) {
+        return ref.namespace() + "/" + ref.name();
+    }
+}

@@ -1,0 +1,99 @@
+package io.hadron.operations.link;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.Change;
+import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.core.model.Names;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.ObjectNames;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.Report;
+import io.hadron.operations.schema.ChangeOperations;
+import io.hadron.operations.schema.ObjectOperations;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** {@code hadron link mirror}. */
+public final class Mirroring {
+    /**
+     * The arguments.
+     *
+     * @param namespace of patterns that name none
+     * @param allowDataLoss whether mirrors and following groups may replace local objects
+     */
+    public record Order(
+            String link,
+            List<String> patterns,
+            String namespace,
+            boolean groups,
+            boolean allowDataLoss,
+            boolean takeOver) {}
+
+    private Mirroring() {}
+
+    /** Returns the documents as YAML. */
+    public static Report<String> documents(Call call, Order order) {
+        List<StreamPattern> patterns =
+                order.patterns().stream()
+                        .map(text -> StreamPattern.parse(text, order.namespace()))
+                        .toList();
+        requireLink(call, order.link());
+        call.say("Asking " + order.link() + " for its streams.");
+        MirrorDocuments documents =
+                new MirrorDocuments(
+                        order,
+                        LinkCalls.of(call.admin()).source(order.link()),
+                        call.admin().get("Namespace,Stream,Group", "", ""));
+        patterns.forEach(documents::add);
+        Report<String> yaml = documents.yaml();
+        if (yaml.json().isEmpty()) {
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    "nothing to mirror. " + yaml.notes().getFirst(),
+                    "check that the command runs on the right cluster");
+        }
+        return yaml;
+    }
+
+    /**
+     * Applies the documents, all or none.
+     *
+     * @param confirm gets the losses, if there are any, and throws to prevent them
+     */
+    public static Report<ObjectNode> apply(
+            Call call, Order order, boolean dryRun, Consumer<List<String>> confirm) {
+        Report<String> yaml = documents(call, order);
+        ChangeSet changes = ChangeSet.of("link mirror", yaml.json()).withTakeOver(order.takeOver());
+        List<Change> losing =
+                call.admin().plan(changes).changes().stream().filter(Change::losesData).toList();
+        List<String> losers = losing.stream().map(change -> change.object().toString()).toList();
+        if (!losers.isEmpty() && !order.allowDataLoss()) {
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    losers.getFirst()
+                            + (losers.size() == 1 ? "" : " and " + (losers.size() - 1) + " more")
+                            + " would be replaced: "
+                            + losing.getFirst().loss(),
+                    "narrow the patterns, or see all losses with --allow-data-loss --dry-run");
+        }
+        if (!losers.isEmpty() && !dryRun) {
+            confirm.accept(
+                    losing.stream().map(change -> change.object() + ": " + change.loss()).toList());
+        }
+        changes = changes.withAllowDataLoss(losers);
+        Report<ObjectNode> report =
+                dryRun
+                        ? ChangeOperations.plan(call, changes)
+                        : ChangeOperations.apply(call, changes);
+        yaml.notes().forEach(report.json().putArray("warnings")::add);
+        return report.withNoteIf(!yaml.notes().isEmpty(), String.join("\n", yaml.notes()));
+    }
+
+    static void requireLink(Call call, String link) {
+        ObjectNames.check("link", link, Names.objectProblem(link));
+        ObjectOperations.get(call, List.of(new ObjectRef("Link", "", link)));
+    }
+}
