@@ -209,7 +209,7 @@ class ReplicationMachineTest {
                     .isEqualTo(
                             new ReplicationEffect.Send(
                                     C, new PeerMessage.CopyRequest(3, shared, better.endOffset())));
-            assertThat(machine.endOffset()).isEqualTo(shared);
+            assertThat(machine.endOffset()).as("the tail waits for its replacement").isEqualTo(9);
         }
     }
 
