@@ -16,4 +16,17 @@ public record PartitionEnd(
     public long settledEnd() {
         return open.isEmpty() ? end : open.first();
     }
+
+    /**
+     * Returns the first offset of a point with this cut. If retention has overtaken the copy, the
+     * point begins behind the hole: older records could bring deleted keys back.
+     *
+     * @param chainFirst the first offset that the chain has
+     * @param lostEnd the end of the last hole in the copy
+     * @param laterLowMark the low mark after the copy
+     */
+    public long first(long chainFirst, long lostEnd, long laterLowMark) {
+        long overtaken = Math.min(lostEnd, laterLowMark);
+        return Math.min(end, Math.max(chainFirst, Math.max(lowMark, overtaken)));
+    }
 }

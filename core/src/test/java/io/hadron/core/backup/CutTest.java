@@ -1,0 +1,57 @@
+package io.hadron.core.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.core.compaction.Marks;
+import io.hadron.core.consumer.OffsetRanges;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class CutTest {
+    private static final Survey BEFORE = survey(1, 5);
+
+    private static Survey survey(long schema, long term) {
+        return new Survey(schema, new TreeMap<>(Map.of(7L, term)));
+    }
+
+    /** The log ends at 100 at the cut, and at 200 after the copy. */
+    private static Cut cut(long term, OffsetRanges open, long passEnd) {
+        Cut cut = new Cut(BEFORE);
+        for (; cut.step() != Cut.Step.CHECK; cut.advance()) {
+            if (cut.step() == Cut.Step.READ_ENDS) {
+                cut.ended(7, new PartitionEnd(term, 0, 100, open, 0, Marks.NONE));
+            } else if (cut.step() == Cut.Step.READ_PASSES) {
+                cut.ended(
+                        7, new PartitionEnd(5, 0, 200, OffsetRanges.empty(), passEnd, Marks.NONE));
+            }
+        }
+        return cut;
+    }
+
+    @Test
+    void aPassMayReachTheCutOrTheFirstOpenIntent() {
+        var beyond = new Cut.Flaw.CompactedBeyond(7);
+        assertThat(cut(5, OffsetRanges.empty(), 100).check(BEFORE)).isNull();
+        assertThat(cut(5, OffsetRanges.empty(), 101).check(BEFORE)).isEqualTo(beyond);
+        assertThat(cut(5, OffsetRanges.of(40, 42), 40).check(BEFORE)).isNull();
+        assertThat(cut(5, OffsetRanges.of(40, 42), 41).check(BEFORE)).isEqualTo(beyond);
+    }
+
+    @Test
+    void aLeaderThatWasDeposedBeforeOrDuringTheCutSpoilsIt() {
+        var changed = new Cut.Flaw.TermChanged(7);
+        assertThat(cut(4, OffsetRanges.empty(), 0).check(BEFORE)).isEqualTo(changed);
+        assertThat(cut(5, OffsetRanges.empty(), 0).check(survey(1, 6))).isEqualTo(changed);
+    }
+
+    @Test
+    void aNewSchemaOrControllerSpoilsTheCut() {
+        Survey grown = new Survey(1, new TreeMap<>(Map.of(7L, 5L, 8L, 1L)));
+        for (Survey after : List.of(survey(2, 5), grown)) {
+            assertThat(cut(5, OffsetRanges.empty(), 0).check(after))
+                    .isEqualTo(new Cut.Flaw.SchemaChanged());
+        }
+    }
+}
