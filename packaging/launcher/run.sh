@@ -80,5 +80,7 @@ run_command() {
     use_aot cli
     case ${aot:+$#$*} in 0 | 1-h | 1--help) [ -f "${aot%/*}/help.txt" ] && exec cat "${aot%/*}/help.txt" ;; esac
     jvm_flags tool
+    # Only the optimizing compiler uses the processor's instructions for SHA-256.
+    case " $* " in " backup "* | " -"*" backup "*) jvm="$jvm -XX:TieredStopAtLevel=4" ;; esac
     run io.hadron.cli.HadronCli "$jvm ${HADRON_HEAP:--Xmx1g}" "$@"
 }

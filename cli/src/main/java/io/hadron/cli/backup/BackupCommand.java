@@ -20,7 +20,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "backup",
         description = "Back up a running cluster; list, verify and restore backups.",
-        subcommands = {BackupCommand.ListPoints.class, BackupCommand.Verify.class})
+        subcommands = {
+            BackupRunCommand.class,
+            BackupCommand.ListPoints.class,
+            BackupCommand.Verify.class
+        })
 public final class BackupCommand {
     static final Table POINTS =
             new Table(

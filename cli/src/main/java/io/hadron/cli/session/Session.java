@@ -226,7 +226,13 @@ public final class Session implements Call, AutoCloseable {
 
     @Override
     public void close() {
+        disconnect();
+    }
+
+    /** Closes the client. The next call of {@link #client} connects again. */
+    public void disconnect() {
         HadronClient open = client;
+        client = null;
         if (open != null) {
             open.close();
         }

@@ -1,0 +1,138 @@
+package io.hadron.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.output.RowStream;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.FailureReport;
+import io.hadron.cli.session.Session;
+import io.hadron.cli.session.StopSignal;
+import io.hadron.operations.Figures;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.run.BackupPlan;
+import io.hadron.operations.backup.run.BackupRun;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hadron backup run}. */
+@Command(
+        name = "run",
+        description =
+                "Save a point of the running cluster: records, documents and progress. Later points hold only the changes.")
+final class BackupRunCommand extends CliCommand {
+    @Mixin private Destination destination = new Destination();
+
+    @Option(
+            names = "--stream",
+            paramLabel = "STREAM",
+            description = "Save only this stream's records and progress. May be repeated.")
+    private List<String> streams = new ArrayList<>();
+
+    @Option(
+            names = "--every",
+            paramLabel = "DURATION",
+            description = "Keep running, and make a point at this interval, such as 1m.")
+    private @Nullable Duration every;
+
+    @Option(
+            names = "--full-every",
+            paramLabel = "DURATION",
+            description =
+                    "Begin a new chain with a full point when the last full point is this old. Default: 7d.")
+    private Duration fullEvery = BackupPlan.FULL_EVERY;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "DURATION",
+            description =
+                    "Delete the chains whose last point is older, such as 30d. The newest chain stays. Default: keep all.")
+    private @Nullable Duration keep;
+
+    @Option(
+            names = "--metrics-file",
+            paramLabel = "FILE",
+            description =
+                    "Write the time of each new point to this file, for the text file collector of Prometheus.")
+    private @Nullable String metricsFile;
+
+    @Override
+    protected int run(Session session) throws InterruptedException {
+        requirePositive("--every", every);
+        requirePositive("--full-every", fullEvery);
+        requirePositive("--keep", keep);
+        BackupPlan plan =
+                new BackupPlan(streams.stream().map(session::stream).toList(), fullEvery, keep);
+        Consumer<Manifest> metrics =
+                metricsFile == null
+                        ? _ -> {}
+                        : new MetricsFile(session.env().path(metricsFile))::write;
+        if (every != null) {
+            repeat(session, plan, every, metrics);
+            return ExitCode.OK;
+        }
+        try (BackupRun run = open(session, plan)) {
+            run.once(point -> {
+                session.output().object(point.json(), row -> text(row) + "\n");
+                session.output().flush();
+                metrics.accept(point);
+            });
+        }
+        return ExitCode.OK;
+    }
+
+    private void repeat(
+            Session session, BackupPlan plan, Duration interval, Consumer<Manifest> metrics) {
+        try (StopSignal _ = new StopSignal();
+                RowStream rows = session.output().stream(BackupRunCommand::text);
+                BackupRun run = open(session, plan)) {
+            run.every(
+                    interval,
+                    point -> {
+                        rows.write(point.json());
+                        rows.flush();
+                        metrics.accept(point);
+                    },
+                    failure -> {
+                        new FailureReport(session.env()).print(failure);
+                        // The cluster may return from a cold copy, with terms that an old client
+                        // rejects.
+                        session.disconnect();
+                    });
+        } catch (InterruptedException _) {
+            // A signal is the ordinary end of this command.
+        }
+    }
+
+    private BackupRun open(Session session, BackupPlan plan) {
+        return new BackupRun(
+                session, () -> destination.open(session), plan, InstantSource.system());
+    }
+
+    private static void requirePositive(String flag, @Nullable Duration value) {
+        if (value != null && !value.isPositive()) {
+            throw OperationFailure.usage(
+                    flag + " must be above zero", "use a duration such as 1m or 7d");
+        }
+    }
+
+    private static String text(ObjectNode row) {
+        long streams = row.path("streams").asLong();
+        return "Saved point "
+                + row.path("point").asLong()
+                + " of "
+                + row.path("time").asText()
+                + (row.path("full").asBoolean() ? ": full, " : ": increment, ")
+                + Figures.size(row.path("bytes").asLong())
+                + ", "
+                + Figures.count(streams)
+                + (streams == 1 ? " stream." : " streams.");
+    }
+}

@@ -1,0 +1,20 @@
+package io.hadron.operations.backup.run;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The choices of {@code hadron backup run}.
+ *
+ * @param streams {@code namespace/name}; empty = all
+ * @param fullEvery the age of a chain at which the next one begins
+ * @param keep the age at which a chain is deleted; null = never
+ */
+public record BackupPlan(List<String> streams, Duration fullEvery, @Nullable Duration keep) {
+    public static final Duration FULL_EVERY = Duration.ofDays(7);
+
+    public BackupPlan {
+        streams = streams.stream().distinct().sorted().toList();
+    }
+}

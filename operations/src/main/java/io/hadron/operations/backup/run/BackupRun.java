@@ -1,0 +1,214 @@
+package io.hadron.operations.backup.run;
+
+import io.hadron.client.HadronException;
+import io.hadron.operations.Call;
+import io.hadron.operations.Deadline;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Figures;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.BadFile;
+import io.hadron.operations.backup.format.Catalog;
+import io.hadron.operations.backup.format.Contents;
+import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.format.PointWriter;
+import io.hadron.operations.backup.format.SavedPartition;
+import io.hadron.operations.backup.format.SavedPoint;
+import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.operations.backup.format.StoreCalls;
+import io.hadron.operations.backup.inspect.StatusLines;
+import io.hadron.operations.backup.store.BackupStore;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Makes points in one destination, and holds its lock until it is closed. One thread uses it. */
+public final class BackupRun implements AutoCloseable {
+    /**
+     * A long chain has thousands of manifests. Their check takes at most this share of the time.
+     */
+    private static final int CHECK_SHARE = 100;
+
+    private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
+
+    private final Call call;
+    private final Supplier<BackupStore> destination;
+    private final BackupPlan plan;
+    private final InstantSource clock;
+    private @Nullable BackupStore store;
+    private Deadline nextCheck = Deadline.after(Duration.ZERO);
+    private boolean hasWorked;
+
+    public BackupRun(
+            Call call, Supplier<BackupStore> destination, BackupPlan plan, InstantSource clock) {
+        this.call = call;
+        this.destination = destination;
+        this.plan = plan;
+        this.clock = clock;
+    }
+
+    /**
+     * Makes a point in each interval, until the thread is interrupted. An absent cluster is
+     * awaited. Other failures end the run only before its first point, or if they are conflicts.
+     *
+     * @param failed gets the failures that the run outlasts
+     */
+    public void every(Duration interval, Consumer<Manifest> made, Consumer<RuntimeException> failed)
+            throws InterruptedException {
+        while (true) {
+            Deadline next = Deadline.after(interval);
+            try {
+                once(made);
+                TimeUnit.NANOSECONDS.sleep(Math.max(1, next.nanos() - System.nanoTime()));
+            } catch (HadronException e) {
+                outlast(e, FailureKind.of(e), interval, failed);
+            } catch (OperationFailure e) {
+                outlast(e, e.kind(), interval, failed);
+            }
+        }
+    }
+
+    private void outlast(
+            RuntimeException failure,
+            FailureKind kind,
+            Duration interval,
+            Consumer<RuntimeException> failed)
+            throws InterruptedException {
+        if (kind == FailureKind.CONFLICT || (kind != FailureKind.UNAVAILABLE && !hasWorked)) {
+            throw failure;
+        }
+        failed.accept(failure);
+        long pauseMs = Math.min(interval.toMillis(), LONGEST_RETRY.toMillis());
+        call.say("The next attempt follows in " + Figures.age(pauseMs) + ".");
+        Thread.sleep(pauseMs);
+        close(); // the lock may be lost
+    }
+
+    /** Makes one point, and then deletes the expired chains. */
+    public void once(Consumer<Manifest> made) throws InterruptedException {
+        try (StatusLines status = new StatusLines(call::say, "Reading the destination")) {
+            BackupStore locked = locked();
+            status.step("Waiting for the cluster, and for the leaders of all partitions");
+            SourceCluster source = SourceCluster.of(call, plan.streams());
+            status.step("Reading the destination");
+            Catalog catalog = Catalog.read(locked);
+            EarlierPoints earlier = new EarlierPoints(catalog, source.id(), call::say);
+            if (catalog.hasLeftovers()) {
+                call.say("Removing the files of an unfinished run.");
+                catalog.removeLeftovers();
+            }
+            Manifest point = write(locked, source, earlier, catalog.nextPoint(), status);
+            hasWorked = true;
+            made.accept(point);
+            if (plan.keep() != null) {
+                status.step("Deleting old chains");
+                earlier.expire(point, plan.keep());
+            }
+        } catch (RuntimeException e) {
+            stopIfInterrupted();
+            throw e instanceof BadFile bad ? bad.failure() : e;
+        }
+    }
+
+    private static void stopIfInterrupted() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    private BackupStore locked() {
+        BackupStore open = store;
+        if (open == null) {
+            open = destination.get();
+            store = open;
+            // A mistyped destination must not even get a lock file.
+            EarlierPoints.refuseForeign(Catalog.read(open));
+        }
+        StoreCalls.run(open::lock);
+        return open;
+    }
+
+    private Manifest write(
+            BackupStore locked,
+            SourceCluster source,
+            EarlierPoints earlier,
+            long number,
+            StatusLines status)
+            throws InterruptedException {
+        SavedPoint newest = earlier.newest();
+        boolean full =
+                newest == null
+                        || !earlier.isOpenAt(clock.instant(), plan.fullEvery())
+                        || !isIntact(earlier);
+        SavedPoint parent = full ? null : newest;
+        try (PointWriter writer = new PointWriter(locked, source.id(), number, parent)) {
+            try {
+                CutSearch.Found found =
+                        new CutSearch(
+                                        source,
+                                        new PointCopy(call, writer, newest, full, status),
+                                        clock,
+                                        status)
+                                .run();
+                if (parent != null && !found.time().isAfter(parent.manifest().time())) {
+                    throw new OperationFailure(
+                            FailureKind.UNAVAILABLE,
+                            "the clock was set back during the backup",
+                            "repeat the command");
+                }
+                status.step("Writing the last files");
+                Manifest manifest = writer.commit(found.time(), found.contents());
+                warn(found.contents(), newest);
+                return manifest;
+            } catch (RuntimeException e) {
+                stopIfInterrupted(); // an interrupted thread could not remove its files
+                throw e;
+            }
+        }
+    }
+
+    private boolean isIntact(EarlierPoints earlier) {
+        if (!nextCheck.isOver()) {
+            return true;
+        }
+        long start = System.nanoTime();
+        boolean intact = earlier.isIntact();
+        nextCheck =
+                Deadline.after(
+                        Duration.ofNanos(intact ? (System.nanoTime() - start) * CHECK_SHARE : 0));
+        return intact;
+    }
+
+    private void warn(Contents saved, @Nullable SavedPoint before) {
+        if (before != null
+                && !saved.selection().isEmpty()
+                && !saved.selection().equals(before.contents().selection())) {
+            call.say(
+                    "warning: this point has only "
+                            + String.join(", ", saved.selection())
+                            + ", unlike the point before. A restore takes the newest point unless --at names another.");
+        }
+        for (SavedStream stream : saved.streams()) {
+            long lost = stream.partitions().stream().mapToLong(SavedPartition::lostOffsets).sum();
+            // Workers trim their finished tasks all the time.
+            if (lost > 0 && !stream.isOwned()) {
+                call.say(
+                        "warning: "
+                                + Figures.count(lost)
+                                + " offsets of "
+                                + stream.name()
+                                + " were lost to retention or a trim before a point could save them. Back up more often, or keep the records longer.");
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        if (store != null) {
+            store.close();
+            store = null;
+        }
+    }
+}

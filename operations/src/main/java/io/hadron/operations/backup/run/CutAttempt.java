@@ -1,0 +1,133 @@
+package io.hadron.operations.backup.run;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.internal.admin.BackupSurvey;
+import io.hadron.core.backup.Cut;
+import io.hadron.core.backup.PartitionEnd;
+import io.hadron.core.backup.Survey;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.Contents;
+import io.hadron.operations.backup.format.SavedStream;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the steps of one {@link Cut}. A failure of the kind UNAVAILABLE asks for another
+ * attempt.
+ */
+final class CutAttempt {
+    private final SourceCluster source;
+    private final PointCopy records;
+    private final BackupSurvey survey;
+    private final PointProgress progress;
+    private final Cut cut;
+    private final long holder = ThreadLocalRandom.current().nextLong();
+    private Map<Long, PartitionEnd> ends = Map.of();
+    private boolean holding;
+
+    CutAttempt(SourceCluster source, PointCopy records) {
+        this.source = source;
+        this.records = records;
+        this.survey = source.survey(true);
+        this.progress = new PointProgress(source.call(), survey);
+        this.cut = new Cut(terms(survey));
+    }
+
+    private static Survey terms(BackupSurvey survey) {
+        SortedMap<Long, Long> terms = new TreeMap<>();
+        survey.leaders().forEach((group, leader) -> terms.put(group, leader.term()));
+        return new Survey(survey.schemaVersion(), terms);
+    }
+
+    Contents run() throws InterruptedException {
+        try {
+            while (perform(cut.step())) {
+                refuse(cut.flaw());
+                cut.advance();
+            }
+        } catch (RuntimeException e) {
+            releaseAfter(e);
+            throw e;
+        }
+        progress.warnings().forEach(warning -> source.call().say("warning: " + warning));
+        List<SavedStream> streams =
+                survey.streams().stream().map(stream -> records.saved(stream, cut, ends)).toList();
+        return new Contents(source.selection(), progress.documents(), streams, progress.saved());
+    }
+
+    /** Returns false after the last step. */
+    private boolean perform(Cut.Step step) throws InterruptedException {
+        switch (step) {
+            case HOLD -> {
+                holding = true;
+                source.calls().hold(survey, holder).forEach(cut::answered);
+            }
+            case READ_PROGRESS ->
+                    progress.read().forEach(answer -> cut.answered(answer.group(), answer.term()));
+            case READ_ENDS, READ_PASSES -> {
+                ends = source.ends(survey);
+                ends.forEach(cut::ended);
+            }
+            case RELEASE -> {
+                holding = false;
+                source.calls().release(survey, holder).forEach(cut::answered);
+            }
+            case COPY -> {
+                if (!records.copy(survey, ends, PartitionEnd::end)) {
+                    refuse(new Cut.Flaw.SchemaChanged());
+                }
+            }
+            case CHECK -> refuse(cut.check(terms(source.survey(false))));
+        }
+        return step != Cut.Step.CHECK;
+    }
+
+    private void releaseAfter(RuntimeException failure) {
+        try {
+            if (holding) {
+                source.calls().release(survey, holder);
+            }
+        } catch (HadronException e) {
+            failure.addSuppressed(e); // the hold expires by itself
+        }
+    }
+
+    private void refuse(Cut.@Nullable Flaw flaw) {
+        if (flaw == null) {
+            return;
+        }
+        throw switch (flaw) {
+            case Cut.Flaw.SchemaChanged() ->
+                    new OperationFailure(
+                            FailureKind.UNAVAILABLE,
+                            "an object was created, changed or deleted",
+                            "repeat the command when the documents rest for a few seconds");
+            case Cut.Flaw.TermChanged(long group) -> spoiled(name(group) + " has got a new leader");
+            case Cut.Flaw.CompactedBeyond(long group) ->
+                    new OperationFailure(
+                            FailureKind.UNAVAILABLE,
+                            "the key compaction of " + name(group) + " has overtaken the copy",
+                            "raise the stream's retention.compactAfter");
+        };
+    }
+
+    private String name(long group) {
+        return survey.streams().stream()
+                .filter(stream -> stream.groups().contains(group))
+                .map(stream -> stream.name() + "/" + stream.groups().indexOf(group))
+                .findAny()
+                .orElse("control group " + group);
+    }
+
+    static OperationFailure spoiled(String why) {
+        return new OperationFailure(
+                FailureKind.UNAVAILABLE,
+                why,
+                "see hadron cluster status and hadron tx list, then repeat the command");
+    }
+}

@@ -1,0 +1,137 @@
+package io.hadron.operations.backup.run;
+
+import io.hadron.core.backup.ChainExpiry;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.BadFile;
+import io.hadron.operations.backup.format.Catalog;
+import io.hadron.operations.backup.format.Chain;
+import io.hadron.operations.backup.format.ChainCheck;
+import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.format.SavedPoint;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The chains that a run finds in its destination. */
+final class EarlierPoints {
+    private record Ends(Chain chain, Manifest first, Manifest last) {}
+
+    private final Catalog catalog;
+    private final Consumer<String> say;
+
+    /** The chains whose first and last manifests are readable, oldest first. */
+    private final List<Ends> chains = new ArrayList<>();
+
+    /**
+     * Refuses a destination with foreign files, another cluster's points, or a newer format.
+     * Changes nothing.
+     */
+    EarlierPoints(Catalog catalog, String cluster, Consumer<String> say) {
+        this.catalog = catalog;
+        this.say = say;
+        refuseForeign(catalog);
+        for (Chain chain : catalog.chains()) {
+            Manifest first = manifest(chain, chain.first(), cluster);
+            Manifest last =
+                    chain.last() == chain.first() ? first : manifest(chain, chain.last(), cluster);
+            if (first != null && last != null) {
+                chains.add(new Ends(chain, first, last));
+            }
+        }
+    }
+
+    static void refuseForeign(Catalog catalog) {
+        if (!catalog.foreign().isEmpty()) {
+            throw catalog.foreign().getFirst().failure();
+        }
+    }
+
+    private @Nullable Manifest manifest(Chain chain, long point, String cluster) {
+        try {
+            Manifest manifest = catalog.manifest(chain, point);
+            if (!manifest.cluster().equals(cluster)) {
+                throw new OperationFailure(
+                        FailureKind.CONFLICT,
+                        manifest.file()
+                                + " in "
+                                + catalog.location()
+                                + " belongs to another cluster, "
+                                + manifest.cluster(),
+                        "check --url, and give each cluster its own destination");
+            }
+            return manifest;
+        } catch (BadFile bad) {
+            warn(bad, "Its chain is neither continued nor deleted");
+            return null;
+        }
+    }
+
+    /** Damage must not stop the backups: a new chain is its cure. */
+    private void warn(BadFile bad, String effect) {
+        if (bad.reason() == BadFile.Reason.FOREIGN || bad.reason() == BadFile.Reason.NEWER) {
+            throw bad.failure();
+        }
+        say.accept("warning: " + bad.getMessage() + ". " + effect + "; see hadron backup verify.");
+    }
+
+    /** Returns the newest point, or null if there is none or it is damaged. */
+    @Nullable SavedPoint newest() {
+        if (chains.isEmpty() || chains.getLast().last().point() + 1 != catalog.nextPoint()) {
+            return null;
+        }
+        try {
+            return catalog.open(chains.getLast().last());
+        } catch (BadFile bad) {
+            warn(bad, "A new chain begins");
+            return null;
+        }
+    }
+
+    /** Whether the newest chain is young enough for another point. Times rise within a chain. */
+    boolean isOpenAt(Instant now, Duration fullEvery) {
+        Ends newest = chains.getLast();
+        if (!now.isAfter(newest.last().time())) {
+            say.accept(
+                    "warning: the clock shows "
+                            + now
+                            + ", but the last point is from "
+                            + newest.last().time()
+                            + ". A new chain begins.");
+            return false;
+        }
+        return Duration.between(newest.first().time(), now).compareTo(fullEvery) < 0;
+    }
+
+    /** Checks the manifests of the newest chain, and the sizes of its packs. */
+    boolean isIntact() {
+        List<BadFile> bad = ChainCheck.of(catalog, chains.getLast().chain()).badFiles();
+        bad.stream().limit(1).forEach(file -> warn(file, "A new chain begins"));
+        return bad.isEmpty();
+    }
+
+    /** Deletes the chains that end more than {@code keep} before the new point, oldest first. */
+    void expire(Manifest added, Duration keep) {
+        List<ChainExpiry.Span> spans = new ArrayList<>();
+        chains.forEach(ends ->
+                spans.add(
+                        new ChainExpiry.Span(
+                                ends.first().time().toEpochMilli(),
+                                ends.last().time().toEpochMilli())));
+        long nowMs = added.time().toEpochMilli();
+        long firstMs = added.full() ? nowMs : spans.removeLast().firstMs();
+        spans.add(new ChainExpiry.Span(firstMs, nowMs));
+        for (Ends old : chains.subList(0, ChainExpiry.expired(spans, keep))) {
+            catalog.delete(old.chain());
+            say.accept(
+                    "Deleted the chain from point "
+                            + old.chain().first()
+                            + ", which ended at "
+                            + old.last().time()
+                            + ".");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.hadron.operations.backup.run;
+
+import io.hadron.client.internal.admin.BackupCalls;
+import io.hadron.client.internal.admin.BackupSurvey;
+import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
+import io.hadron.core.backup.PartitionEnd;
+import io.hadron.core.compaction.Marks;
+import io.hadron.core.consumer.OffsetRanges;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.Call;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.OperationFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The cluster that a point saves.
+ *
+ * @param selection the chosen streams; empty = all
+ */
+record SourceCluster(Call call, BackupCalls calls, String id, List<String> selection) {
+    static SourceCluster of(Call call, List<String> selection) {
+        BackupCalls calls = BackupCalls.of(call.admin());
+        return new SourceCluster(call, calls, calls.survey(selection, false).cluster(), selection);
+    }
+
+    BackupSurvey survey(boolean withDocuments) {
+        BackupSurvey survey = calls.survey(selection, withDocuments);
+        if (!survey.cluster().equals(id)) {
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    "another cluster has taken over the address during the backup",
+                    "check --url, and give each cluster its own destination");
+        }
+        return survey;
+    }
+
+    /**
+     * Returns the ends by control group. A saved checkpoint or result must not be ahead of the
+     * records that it stands for, so its stream is asked first.
+     */
+    Map<Long, PartitionEnd> ends(BackupSurvey survey) {
+        Map<Long, PartitionEnd> ends = new HashMap<>();
+        for (boolean state : List.of(true, false)) {
+            List<Long> groups =
+                    survey.streams().stream()
+                            .filter(stream -> holdsState(stream) == state)
+                            .flatMap(stream -> stream.groups().stream())
+                            .toList();
+            calls.ends(survey, groups).forEach((group, end) -> ends.put(group, end(end)));
+        }
+        return ends;
+    }
+
+    private static boolean holdsState(ChosenStream stream) {
+        Owned part = Owned.part(stream.name().substring(stream.name().indexOf('/') + 1));
+        return part != null && part != Owned.CHUNKS;
+    }
+
+    private static PartitionEnd end(BackupCalls.End end) {
+        OffsetRanges.Builder open = OffsetRanges.builder();
+        for (int i = 0; i < end.open().size(); i += 2) {
+            open.add(end.open().get(i), end.open().get(i) + end.open().get(i + 1));
+        }
+        List<Long> marks = end.marks();
+        return new PartitionEnd(
+                end.term(),
+                end.lowMark(),
+                end.end(),
+                open.build(),
+                end.passEnd(),
+                new Marks(marks.get(0), marks.get(1), marks.get(2), marks.get(3)));
+    }
+}

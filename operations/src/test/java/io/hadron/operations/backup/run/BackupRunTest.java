@@ -1,0 +1,361 @@
+package io.hadron.operations.backup.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.hadron.client.Event;
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.Message;
+import io.hadron.client.Reader;
+import io.hadron.client.StartAt;
+import io.hadron.client.Transaction;
+import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.internal.admin.BackupCalls;
+import io.hadron.client.internal.admin.BackupSurvey;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.Catalog;
+import io.hadron.operations.backup.format.Chain;
+import io.hadron.operations.backup.format.Contents;
+import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.format.SavedDocument;
+import io.hadron.operations.backup.format.SavedProgress;
+import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.operations.backup.inspect.Inspection;
+import io.hadron.operations.backup.store.BackupStore;
+import io.hadron.testkit.LocalHadron;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BackupRunTest {
+    private SourceNode node;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws Exception {
+        node = new SourceNode(data);
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+    }
+
+    private Transaction open(BackupRig rig, String key) {
+        Transaction open = node.client.begin(Duration.ofMinutes(5));
+        open.publish(rig.name, Event.record(key, key)).offset();
+        return open;
+    }
+
+    @Test
+    void anOpenTransactionIsInTheFirstPointAfterItsCommit() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "open", "");
+        rig.publish("a");
+        Transaction kept = open(rig, "kept");
+        Transaction dropped = open(rig, "dropped");
+        rig.publish("b");
+        Manifest first = rig.point();
+        kept.commit();
+        Manifest second = rig.point();
+        dropped.rollback();
+        assertThat(rig.keys(rig.point())).containsExactly("a", "kept", "b");
+        assertThat(rig.keys(second)).containsExactly("a", "kept", "b");
+        assertThat(rig.keys(first)).containsExactly("a", "b");
+        assertThat(second.full()).isFalse();
+        assertThat(rig.said).noneMatch(line -> line.contains("anew"));
+    }
+
+    @Test
+    void aRepeatedCutReplacesTheGapsOfTheSpoiledOne() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "spoiled", "");
+        rig.point();
+        Transaction late = open(rig, "late");
+        rig.publish("a");
+        // Nothing new precedes the intent, so the first pack begins after the cut.
+        Manifest point =
+                rig.point(
+                        new WatchedStore(
+                                rig.store,
+                                file -> {
+                                    if (file.endsWith(".pack")) {
+                                        late.commit();
+                                        rig.define("partitions: 2");
+                                    }
+                                }));
+        assertThat(rig.said)
+                .contains("The cut is repeated: an object was created, changed or deleted.");
+        assertThat(rig.keys(point)).containsExactly("late", "a");
+        assertThat(rig.contents(point).streams().getFirst().partitions()).hasSize(2);
+    }
+
+    @Test
+    void everyPointHasWholeTransactions() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "whole", "partitions: 4");
+        AtomicBoolean stop = new AtomicBoolean();
+        AtomicInteger commits = new AtomicInteger();
+        var load =
+                CompletableFuture.runAsync(() -> {
+                    while (!stop.get()) {
+                        node.client.inTransaction(tx ->
+                                IntStream.range(0, 7)
+                                        .forEach(i ->
+                                                tx.publish(rig.name, Event.record("k" + i, ""))));
+                        commits.incrementAndGet();
+                    }
+                });
+        try {
+            for (int round = 0; round < 4; round++) {
+                int least = commits.get() + 10;
+                await().atMost(rig.timeout()).until(() -> commits.get() >= least);
+                int records = rig.keys(rig.point()).size();
+                assertThat(records % 7).isZero();
+                assertThat(records / 7).isGreaterThanOrEqualTo(least);
+            }
+        } finally {
+            stop.set(true);
+            load.get();
+        }
+    }
+
+    @Test
+    void aCommitWaitsUntilAForgottenHoldExpires() {
+        BackupRig rig = new BackupRig(node.client, "held", "");
+        Transaction waiting = open(rig, "a");
+        BackupCalls calls = BackupCalls.of(rig.admin());
+        BackupSurvey survey = calls.survey(rig.plan.streams(), false);
+        AtomicLong holder = new AtomicLong();
+        await().atMost(rig.timeout())
+                .ignoreExceptionsInstanceOf(HadronException.class)
+                .until(() -> !calls.hold(survey, holder.incrementAndGet()).isEmpty());
+        waiting.commit();
+        assertThatThrownBy(() -> calls.release(survey, holder.get()))
+                .hasMessageContaining("has expired");
+    }
+
+    @Test
+    void trimmedOffsetsAreReportedOnceAndANewStreamIsCopiedAnew() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "trimmed", "");
+        rig.publish("a");
+        Manifest first = rig.point();
+        rig.publish("b");
+        rig.publish("c");
+        rig.admin().trim(rig.name, 0, rig.publish("d"));
+        assertThat(rig.keys(rig.point())).containsExactly("d");
+        assertThat(rig.keys(rig.point())).containsExactly("d");
+        rig.admin().delete(List.of(rig.ref()), true);
+        rig.define("");
+        rig.admin().metadata(List.of(rig.name));
+        rig.publish("e");
+        assertThat(rig.keys(rig.point())).containsExactly("e");
+        assertThat(rig.keys(first)).containsExactly("a");
+        assertThat(rig.said)
+                .filteredOn(line -> line.startsWith("warning"))
+                .singleElement()
+                .asString()
+                .contains("2 offsets of default/trimmed");
+    }
+
+    @Test
+    void aMissedTombstoneBringsNoKeyBack() throws Exception {
+        BackupRig rig =
+                new BackupRig(
+                        node.client,
+                        "prices",
+                        "retention: {compact: true, compactAfter: 1s, tombstoneTime: 1s}");
+        rig.publish("gone");
+        rig.publish("stays");
+        rig.point();
+        long tombstone = rig.publish(Event.tombstone("gone"));
+        await().atMost(rig.timeout())
+                .until(() -> {
+                    try (Reader reader = node.client.reader(rig.name).open()) {
+                        long last = -1;
+                        while (!reader.caughtUp()) {
+                            Message message = reader.poll(Duration.ofMillis(100));
+                            last = message == null ? last : message.offset();
+                        }
+                        return last == tombstone - 1;
+                    }
+                });
+        assertThat(rig.keys(rig.point())).containsExactly("stays");
+        assertThat(rig.said).anyMatch(line -> line.contains("prices/0 is copied anew"));
+    }
+
+    @Test
+    void aPointHasTheProgressAndThePauseOfAGroup() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "read", "");
+        rig.publish("a");
+        long head = rig.publish("b");
+        rig.admin()
+                .apply(
+                        ChangeSet.of(
+                                "test",
+                                "{kind: Group, metadata: {name: readers}, spec: {stream: read}}"));
+        rig.admin().seek("readers", new StartAt.Offset(head), 0);
+        rig.admin().pause("readers");
+        Contents saved = rig.contents(rig.point());
+        assertThat(saved.progress()).extracting(SavedProgress::head).containsExactly(head);
+        assertThat(saved.documents())
+                .filteredOn(SavedDocument::paused)
+                .extracting(document -> document.ref().name())
+                .containsExactly("readers");
+    }
+
+    @Test
+    void aRunMayDieAtEveryChangeOfTheDestination() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "killed", "");
+        rig.plan = new BackupPlan(rig.plan.streams(), Duration.ofHours(1), Duration.ofHours(1));
+        rig.publish("a");
+        rig.point();
+        for (int changes = 0; ; changes++) {
+            AtomicInteger left = new AtomicInteger(changes);
+            rig.clockAhead = rig.clockAhead.plusHours(2);
+            try {
+                rig.point(
+                        new WatchedStore(
+                                rig.store,
+                                _ -> {
+                                    if (left.getAndDecrement() <= 0) {
+                                        throw new IOException("killed");
+                                    }
+                                }));
+                assertThat(changes).as("the steps of writing and of deleting").isGreaterThan(6);
+                return;
+            } catch (OperationFailure e) {
+                assertThat(e).hasMessage("killed");
+            }
+            assertThat(Inspection.verify(rig.store, null, rig::say).json().path("ok").asBoolean())
+                    .isTrue();
+            assertThat(rig.keys(rig.point())).containsExactly("a");
+            Chain only = Catalog.read(rig.store).chains().getLast();
+            assertThat(rig.store.files).hasSize(2 * (int) (only.last() - only.first() + 1));
+        }
+    }
+
+    @Test
+    void damageAndAClockSetBackBeginNewChains() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "damaged", "");
+        rig.publish("a");
+        String pack = rig.point().packs().getFirst().file();
+        rig.point();
+        rig.store.files.remove(pack);
+        assertThat(rig.keys(rig.point())).containsExactly("a");
+        assertThat(rig.said).anyMatch(line -> line.contains(pack + " is missing"));
+        rig.clockAhead = Duration.ofDays(-1);
+        assertThat(rig.point().full()).isTrue();
+        assertThat(rig.point().full()).isFalse();
+    }
+
+    @Test
+    void aScheduleOutlastsAFullDiskAndEndsAtAnInterrupt() {
+        BackupRig rig = new BackupRig(node.client, "repeated", "");
+        List<String> events = new ArrayList<>();
+        BackupStore filling =
+                new WatchedStore(
+                        rig.store,
+                        file -> {
+                            if (events.size() == 1 && file.endsWith(".pack")) {
+                                throw new IOException("full");
+                            }
+                        });
+        Consumer<Manifest> made =
+                point -> {
+                    events.add("point " + point.point());
+                    if (point.point() == 2) {
+                        Thread.currentThread().interrupt();
+                    }
+                };
+        try (BackupRun run = rig.run(filling)) {
+            assertThatThrownBy(() ->
+                            run.every(
+                                    Duration.ofMillis(1),
+                                    made,
+                                    failure -> events.add(String.valueOf(failure.getMessage()))))
+                    .isInstanceOf(InterruptedException.class);
+        }
+        assertThat(events).containsExactly("point 1", "full", "point 2");
+        assertThat(rig.store.files).hasSize(4);
+    }
+
+    @Test
+    @Tag("slow")
+    void aSourceThatWentBackIsCopiedAnewAndAnotherClusterIsRefused(@TempDir Path folder)
+            throws Exception {
+        Path live = folder.resolve("live");
+        Path cold = folder.resolve("cold");
+        BackupRig rig;
+        try (SourceNode first = new SourceNode(live)) {
+            rig = new BackupRig(first.client, "cold", "");
+            rig.publish("a");
+        }
+        try (Stream<Path> files = Files.walk(live)) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        cold.resolve(live.relativize(file)),
+                        StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        try (SourceNode second = new SourceNode(live)) {
+            rig.client = second.client;
+            rig.publish("b");
+            rig.point();
+        }
+        try (SourceNode third = new SourceNode(cold)) {
+            rig.client = third.client;
+            rig.publish("c");
+            rig.publish("d");
+            assertThat(rig.keys(rig.point())).containsExactly("a", "c", "d");
+        }
+        rig.client = node.client;
+        rig.define("");
+        assertThatThrownBy(rig::point).hasMessageContaining("belongs to another cluster");
+    }
+
+    @Test
+    @Tag("slow")
+    void aTokenThatReadsOnlyAPartSavesNothing() throws Exception {
+        String guide = Files.readString(Path.of("../docs/guide/backups.md"));
+        String role = guide.substring(guide.indexOf("kind: Role"), guide.lastIndexOf("```"));
+        try (LocalHadron secured = LocalHadron.startSecured().applyYaml(role);
+                HadronClient operator = secured.connectAs("operator");
+                HadronClient backup = secured.connectAs("backup")) {
+            BackupRig rig = new BackupRig(secured, "guarded", "");
+            rig.plan = new BackupPlan(List.of(), BackupPlan.FULL_EVERY, null);
+            rig.client = operator;
+            assertThatThrownBy(rig::point).hasMessageContaining("lacks the right consume");
+            assertThat(rig.store.files).isEmpty();
+            rig.client = backup;
+            assertThat(rig.contents(rig.point()).documents())
+                    .extracting(document -> document.ref().name())
+                    .containsExactlyInAnyOrder("default", "guarded", "backup");
+
+            secured.applyYaml(
+                    "{kind: Job, metadata: {name: words}, spec: {run: wordcount, source: directory, config: {path: books}}}");
+            assertThatThrownBy(rig::point).hasMessageContaining("lacks the right");
+            secured.applyYaml(role.replace("consume:", "work: true, consume:"));
+            assertThat(rig.contents(rig.point()).streams()).anyMatch(SavedStream::isOwned);
+        }
+    }
+}
