@@ -1,0 +1,88 @@
+package io.hadron.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.cli.CliRun;
+import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.node.HadronNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands of docs/guide/backups.md in their order. A comment states the expected result.
+ */
+@Tag("e2e")
+@Tag("slow")
+@Timeout(600)
+class BackupGuideTest {
+    @TempDir private Path home;
+
+    @Test
+    void everyCommandDoesWhatThePageSays() throws Exception {
+        Map<String, String> settings =
+                Map.of(
+                        "HADRON_NODE_DATA",
+                        home + "/node",
+                        "HADRON_LISTEN_PORT",
+                        "0",
+                        "HADRON_ADMIN_PORT",
+                        "0",
+                        "HADRON_PEER_PORT",
+                        "0",
+                        "HADRON_CONTROLLER_PORT",
+                        "0");
+        try (HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test")) {
+            String url = "hadron://127.0.0.1:" + node.port();
+            for (String line : Files.readAllLines(Path.of("../../docs/guide/backups.md"))) {
+                if (line.startsWith("hadron ") && line.contains("--every")) {
+                    runUntilStopped(url, line);
+                } else if (line.startsWith("hadron ")) {
+                    run(url, line);
+                }
+            }
+            assertThat(home.resolve("main.prom"))
+                    .content()
+                    .containsPattern(
+                            "\nhadron_backup_last_point_timestamp_seconds\\{backup=\"main\"} \\d{10}\n");
+            run(url, "hadron backup run ~/backup --stream absent # exit 3");
+            run(url, "hadron backup run ~/backup --keep 0s # exit 2");
+            Path letter =
+                    Files.writeString(
+                            Files.createDirectory(home.resolve("mail")).resolve("letter"), "");
+            run(url, "hadron backup run ~/mail # exit 4");
+            assertThat(home.resolve("mail").toFile().listFiles()).containsExactly(letter.toFile());
+        }
+    }
+
+    private String[] words(String line) {
+        return (line.replaceAll("^hadron | +#.*", "").replace("~/", home + "/") + " --timeout 1m")
+                .split(" ");
+    }
+
+    private void run(String url, String line) {
+        CliRun run = CliRun.at(url).run(words(line));
+        Matcher exit = Pattern.compile("# exit (\\d)").matcher(line);
+        assertThat(run.code())
+                .as("%s: %s", line, run)
+                .isEqualTo(exit.find() ? Integer.parseInt(exit.group(1)) : 0);
+        if (line.contains("# prints: ")) {
+            assertThat(run.out()).contains(line.replaceFirst(".*# prints: ", ""));
+        }
+    }
+
+    private void runUntilStopped(String url, String line) throws Exception {
+        try (CliProcess schedule = new CliProcess(url, words(line))) {
+            assertThat(schedule.line()).contains("point");
+            run(url, "hadron backup run ~/backup # exit 4");
+            schedule.interrupt();
+            assertThat(schedule.exitCode()).isZero();
+        }
+    }
+}
