@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class LogCleaning {
     private final OtherReplicas others;
     private @Nullable LowMarkPoll lowMarks;
     private BiConsumer<NodeId, PeerMessage.Cleaning> listener = (_, _) -> {};
+    private Consumer<NodeId> onCaughtUp = _ -> {};
     private int passes;
 
     LogCleaning(LogEffects effects, OtherReplicas others) {
@@ -45,6 +47,15 @@ public final class LogCleaning {
     /** Sets the receiver for the messages of the present term. */
     public void listen(BiConsumer<NodeId, PeerMessage.Cleaning> receiver) {
         listener = receiver;
+    }
+
+    /** Sets the receiver for the learners that have got this leader's log. */
+    public void onCaughtUp(Consumer<NodeId> receiver) {
+        onCaughtUp = receiver;
+    }
+
+    void caughtUp(NodeId learner) {
+        onCaughtUp.accept(learner);
     }
 
     void received(NodeId from, PeerMessage.Cleaning message) {

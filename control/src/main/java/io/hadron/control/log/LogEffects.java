@@ -56,9 +56,12 @@ record LogEffects(
             case ReplicationEffect.TrimTo trim -> owner.leaderTrimmed(trim.lowMark());
             case ReplicationEffect.EstablishTerm _,
                     ReplicationEffect.RequestNewTerm _,
-                    ReplicationEffect.LearnerCaughtUp _,
                     ReplicationEffect.ReplicaDamaged _ ->
                     services.reports().tell(log.group(), effect);
+            case ReplicationEffect.LearnerCaughtUp learner -> {
+                log.cleaning().caughtUp(learner.replica());
+                services.reports().tell(log.group(), effect);
+            }
             case ReplicationEffect.StartServing start -> {
                 owner.startServing(start.term());
                 // Entries of earlier terms count too: a producer may resend them, and no new write

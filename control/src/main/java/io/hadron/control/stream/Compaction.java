@@ -48,6 +48,7 @@ public final class Compaction {
         this.stored = stored;
         this.machine = stored == null ? new CompactionMachine() : CompactionMachine.decode(stored);
         log.cleaning().listen(this::received);
+        log.cleaning().onCaughtUp(this::introduce);
     }
 
     /** Whether the stream is compacted, and this copy is fit for a pass. */
@@ -143,10 +144,18 @@ public final class Compaction {
         }
     }
 
+    /** A learner may lead soon, and needs the purge mark to recognize stale copies. */
+    private void introduce(NodeId learner) {
+        if (isActive() && marks().purge() > 0) {
+            log.cleaning().query(learner, new CleanQuery(log.term(), marks()));
+        }
+    }
+
     private void received(NodeId from, PeerMessage.Cleaning message) {
         if (!isActive()) {
             return;
         }
+        long purgeBefore = marks().purge();
         switch (message) {
             case CleanQuery(long term, Marks offer) ->
                     log.cleaning()
@@ -155,6 +164,9 @@ public final class Compaction {
                                     new CleanReport(
                                             term, machine.offered(offer, log.committedEnd())));
             case CleanReport report -> poll().answered(from, report.marks());
+        }
+        if (marks().purge() > Math.max(purgeBefore, compactedTo())) {
+            store(() -> {}); // the log has arrived without these tombstones
         }
     }
 

@@ -142,6 +142,9 @@ final class PartitionTables {
     }
 
     void replicated(StoredBatch batch) {
+        if (compaction == null && partition.spec().retention().compact()) {
+            Compaction _ = compaction(); // a learner must hear the marks before its first pass
+        }
         logged(view.wrap(batch.payload().bytes(), 0));
         if (!batch.control()) {
             machine.logged(ProducerState.info(view), batch.baseOffset());

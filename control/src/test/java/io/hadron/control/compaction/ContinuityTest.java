@@ -5,6 +5,8 @@ import static io.hadron.control.compaction.TrioCopy.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.stream.CopyWindow;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.replication.ReplicaSet;
 import io.hadron.proto.batch.Continuity;
 import java.time.Duration;
 import java.util.List;
@@ -150,6 +152,23 @@ class ContinuityTest {
         assertThat(mirror.leader().log().lowMark()).isEqualTo(proof.end());
         assertThat(mirror.leader().imports().proof()).isEqualTo(proof);
         assertThat(copy(source, mirror)).isEqualTo("proven");
+    }
+
+    @Test
+    void aLearnerThatLeadsAtOnceKnowsOfRemovedTombstones() {
+        client.publish("a=1", "b=1");
+        copy(source, mirror);
+        client.publish("a");
+        source.pass(LONG);
+        source.members = ReplicaSet.of(new NodeId(1), new NodeId(2));
+        source.learners = ReplicaSet.of(new NodeId(3));
+        source.keepsHouse = false;
+        source.refill(3);
+        source.members = Trio.ALL;
+        source.learners = ReplicaSet.NONE;
+        source.cutPower(List.of(3, 1, 2));
+
+        assertThat(copy(source, mirror)).isEqualTo("COPY_STALE");
     }
 
     @Test

@@ -92,6 +92,7 @@ public final class Trio {
     final List<NodeId> leaving = new ArrayList<>();
     final List<Integer> askedForRepair = new ArrayList<>();
     long heapBytes = 1 << 30;
+    boolean keepsHouse = true;
 
     /** The members and learners of the next term. */
     ReplicaSet members = ALL;
@@ -409,8 +410,10 @@ public final class Trio {
         for (int i = 0; i < 50; i++) {
             nowMs += time.toMillis() / 50;
             for (Node node : up.values()) {
-                node.partition.enforceRetention();
-                node.cleaner.check(node.partition);
+                if (keepsHouse) {
+                    node.partition.enforceRetention();
+                    node.cleaner.check(node.partition);
+                }
             }
             settle();
         }
