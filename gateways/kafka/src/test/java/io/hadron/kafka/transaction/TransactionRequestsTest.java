@@ -3,6 +3,7 @@ package io.hadron.kafka.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.TransactionInfo;
 import io.hadron.kafka.fixture.RawClient;
@@ -71,6 +72,19 @@ class TransactionRequestsTest {
         RawProducer late = producer.copy(id);
         commit(producer, "first");
         assertThat(late.produce(topic, 0, "late")).isEqualTo(error);
+    }
+
+    @Test
+    void aTransactionLeavesNoMarkerInAMirror() {
+        node.apply("{kind: Stream, metadata: {name: " + id + "}, spec: {mirror: {restore: test}}}");
+        RawProducer producer = producer(id, 1).started();
+        assertThat(producer.add(id, 0)).containsExactly(Errors.NONE);
+        assertThat(producer.produce(id, 0, "refused")).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION);
+        assertThat(producer.end(false)).isEqualTo(Errors.NONE);
+        commit(producer, "next");
+
+        assertThat(node.hadron().admin().offsets(id, StartAt.first()).getFirst().committedEnd())
+                .isZero();
     }
 
     @Test
