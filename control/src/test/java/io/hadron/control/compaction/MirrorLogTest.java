@@ -8,13 +8,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.control.stream.CopyWindow;
 import io.hadron.control.stream.KafkaOffsets;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.ControlBatch;
 import io.hadron.proto.batch.CopiedBatches;
 import io.hadron.proto.batch.Landmark;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Reading for a copy, and importing. */
@@ -107,6 +112,32 @@ class MirrorLogTest {
         mirror.restart(1, 1);
 
         assertThat(mirror.leader().imports().proof()).isEqualTo(proof);
+    }
+
+    @Test
+    void theStateKeysNeverChange() {
+        copy(source, mirror);
+        append(mirror, CopiedBatches.gap(1, 5_000, 0));
+        mirror.pass(Duration.ofSeconds(1));
+
+        assertThat(stored("mp")).isEqualTo(mirror.leader().imports().proof().encode());
+        assertThat(stored("ms")).containsExactly(1);
+        assertThat(stored("me")).hasSize(24);
+        mirror.cutPower(List.of(1, 2, 3));
+        assertThat(mirror.leader().visible().hiddenFrom(0)).isEqualTo(5_000);
+    }
+
+    private byte @Nullable [] stored(String table) {
+        return mirror.node(1)
+                .store()
+                .getState(Trio.GROUP, Arrays.copyOf(table.getBytes(StandardCharsets.US_ASCII), 10));
+    }
+
+    @Test
+    void aClientCannotFillTheMirrorOfALink() {
+        Trio linked = Trio.mirror(new MirrorSpec.Linked("eu", QualifiedName.of("shop", "orders")));
+
+        assertThat(append(linked, CopiedBatches.gap(0, 1, 0))).isEqualTo("IMPORT_REFUSED");
     }
 
     @Test

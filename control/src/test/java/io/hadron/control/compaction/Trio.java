@@ -259,7 +259,11 @@ public final class Trio {
     }
 
     static Trio mirror() {
-        return new Trio(SPEC.withMirror(new MirrorSpec.Restored("test")));
+        return mirror(new MirrorSpec.Restored("test"));
+    }
+
+    static Trio mirror(MirrorSpec origin) {
+        return new Trio(SPEC.withMirror(origin));
     }
 
     void promote() {

@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hadron.client.internal.admin.PromoteCalls;
 import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.Event;
@@ -20,6 +19,7 @@ import io.hadron.client.StageOutcome;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.admin.PromoteCalls;
 import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.client.internal.copy.Copies;
 import io.hadron.client.internal.copy.CopyListener;
@@ -162,9 +162,7 @@ class MirrorClientsTest {
                     .isEqualTo(FAR + 3);
             try (Reader reader = client.reader(mirror.name()).from(StartAt.first()).open();
                     Consumer member = member(mirror, promoted ? ", ordering: key" : "")) {
-                assertThat(client.admin().group(mirror.name()).lag())
-                        .isGreaterThanOrEqualTo(2)
-                        .isLessThan(5);
+                assertThat(client.admin().group(mirror.name()).lag()).isBetween(2L, 4L);
                 for (long offset : List.of(FAR + 1, FAR + 3)) {
                     assertThat(Objects.requireNonNull(reader.poll(PATIENCE)).offset())
                             .isEqualTo(offset);
@@ -278,6 +276,7 @@ class MirrorClientsTest {
                             () -> publisher.publish(event),
                             () -> client.inTransaction(tx -> tx.publish(mirror.name(), event)))) {
                 assertThatThrownBy(write::run)
+                        .rootCause()
                         .hasMessageContaining("the backup test")
                         .isInstanceOfSatisfying(
                                 HadronException.class,
