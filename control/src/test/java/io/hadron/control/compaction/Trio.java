@@ -19,11 +19,9 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.AwaitingTermBudget;
 import io.hadron.control.stream.PartitionPlace;
-import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.StreamServices;
-import io.hadron.control.stream.TransactionPost;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.compaction.KeyMap;
@@ -44,7 +42,6 @@ import io.hadron.core.partition.PartitionLimits;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.core.replication.ReplicationInput;
-import io.hadron.proto.wire.peer.TransactionMessage;
 import io.hadron.storage.OpenRequest;
 import io.hadron.storage.StorageConfig;
 import io.hadron.storage.Store;
@@ -149,7 +146,7 @@ public final class Trio {
                                     TrafficObserver.NONE,
                                     new AwaitingTermBudget(1 << 20),
                                     clock,
-                                    new Post(metadata())));
+                                    new TrioPost(metadata())));
         }
 
         private boolean work() {
@@ -240,17 +237,6 @@ public final class Trio {
         @Override
         public void repairNeeded(long group, long now) {
             askedForRepair.add(id.value());
-        }
-    }
-
-    /** Loses all messages to transaction controllers. */
-    private record Post(MetadataView metadata) implements TransactionPost {
-        @Override
-        public void send(TransactionMessage message) {}
-
-        @Override
-        public void publish(long group, ProduceCall call) {
-            throw new AssertionError("unexpected intent");
         }
     }
 

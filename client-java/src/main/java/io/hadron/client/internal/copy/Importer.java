@@ -27,7 +27,14 @@ import org.jspecify.annotations.Nullable;
  * request timeout passes without an answer.
  */
 public final class Importer {
-    private record Request(List<ByteBuffer> batches, CompletableFuture<Long> end) {}
+    private static final class Request {
+        final List<ByteBuffer> batches;
+        final CompletableFuture<Long> end = new CompletableFuture<>();
+
+        Request(List<ByteBuffer> batches) {
+            this.batches = List.copyOf(batches);
+        }
+    }
 
     private final Lane lane;
     private final StreamName stream;
@@ -65,7 +72,7 @@ public final class Importer {
      * @return the committed end of the mirror
      */
     public CompletableFuture<Long> append(List<ByteBuffer> batches) {
-        Request request = new Request(List.copyOf(batches), new CompletableFuture<>());
+        Request request = new Request(batches);
         lane.loop()
                 .execute(() -> {
                     unanswered.add(request);
@@ -113,7 +120,7 @@ public final class Importer {
                     public void replied(Frame frame) throws FrameException {
                         if (mine == attempt) {
                             long end = frame.header(ImportResponse.parser()).getEnd();
-                            unanswered.removeIf(each -> each.end.equals(request.end));
+                            unanswered.remove(request);
                             answered.complete(true);
                             request.end.complete(end);
                         }
