@@ -81,7 +81,7 @@ final class RunningLink {
         lookedMs = LinkThread.nowMs();
         if (!asked.isEmpty()) {
             looking = true;
-            LinkThread.aside(() -> source.look(List.copyOf(asked.values()), false))
+            LinkThread.aside(() -> source.look(List.copyOf(asked.values())))
                     .whenComplete(
                             (view, failure) -> thread.execute(() -> looked(asked, view, failure)));
         }

@@ -38,16 +38,25 @@ final class Source implements AutoCloseable {
     }
 
     /** Finds the streams of mirrors. A view that would change or stop a mirror is a fresh one. */
-    SourceView look(List<Mirror> mirrors, boolean fresh) {
+    SourceView look(List<Mirror> mirrors) {
         List<String> names = mirrors.stream().map(Mirror::source).distinct().toList();
-        SourceView view = lookUp(names, fresh);
+        SourceView view = lookUp(names, false);
         // One address may have passed to another cluster, while the others still lead to the
         // source.
         for (int i = addressCount(); i > 1 && view.isForeignTo(mirrors); i--) {
             drop(view.client());
-            view = lookUp(names, fresh);
+            view = lookUp(names, false);
         }
-        return fresh || mirrors.stream().noneMatch(view::hasNewsFor) ? view : lookUp(names, true);
+        if (view.streams().wentBack() || mirrors.stream().anyMatch(view::hasNewsFor)) {
+            view = lookUp(names, true);
+        }
+        // The source was restored. A client ignores lower terms, and would keep asking the wrong
+        // leaders.
+        if (view.streams().wentBack()) {
+            drop(view.client());
+            view = lookUp(names, true);
+        }
+        return view;
     }
 
     SourceView lookUp(List<String> names, boolean fresh) {

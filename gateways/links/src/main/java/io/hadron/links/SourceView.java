@@ -56,7 +56,8 @@ record SourceView(HadronClient client, SourceCalls.Streams streams) {
      * mirror.
      */
     boolean isCycle(Mirror mirror, MetadataView own) {
-        if (!streams.clusterId().equals(String.valueOf(own.clusterId()))) {
+        if (!streams.clusterId().equals(String.valueOf(own.clusterId()))
+                || !sight(mirror).fits(mirror.pin())) {
             return false;
         }
         Set<ObjectId> passed = new HashSet<>();

@@ -7,8 +7,10 @@ import io.hadron.client.Outcome;
 import io.hadron.client.Publisher;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
+import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
+import io.hadron.client.internal.admin.SourceCalls;
 import io.hadron.fixtures.proxy.FaultProxy;
 import io.hadron.fixtures.proxy.LinkKind;
 import io.hadron.fixtures.proxy.Links;
@@ -36,21 +38,49 @@ class LinkFaultsTest {
         target.awaitCaughtUp(stream);
     }
 
+    private static Path coldBackup(Site source) throws IOException {
+        Path backup = source.folder.resolve("backup");
+        try (Stream<Path> files = Files.walk(source.data(1))) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        backup.resolve(source.data(1).relativize(file)),
+                        StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        return backup;
+    }
+
+    @Test
+    @Tag("campaign")
+    void aRunningLinkNoticesASourceWithLowerTerms() throws IOException {
+        try (Site source = new Site(1);
+                Site target = new Site(1)) {
+            mirrored(source, target, "older", "partitions: 1");
+            source.stop(1);
+            Path backup = coldBackup(source);
+            source.restart(1);
+            source.restart(1);
+            source.publish("older", "d");
+            target.awaitCaughtUp("older");
+            SourceCalls calls = LinkCalls.of(source.admin()).asSource();
+            assertThat(calls.streams(List.of("default/older"), true).join().wentBack()).isFalse();
+
+            source.restart(1, "node.data=" + backup);
+
+            target.awaitState("older", "diverged", "");
+            source.admin().status(); // waits for the new connection
+            assertThat(calls.streams(List.of("default/older"), true).join().wentBack()).isTrue();
+        }
+    }
+
     @Test
     void aSourceFromAColdBackupThatGrowsPastTheMirrorHasDiverged() throws IOException {
         try (Site source = new Site(1);
                 Site target = new Site(1)) {
             mirrored(source, target, "cold", "partitions: 1");
             source.stop(1);
-            Path backup = source.folder.resolve("backup");
-            try (Stream<Path> files = Files.walk(source.data(1))) {
-                for (Path file : files.toList()) {
-                    Files.copy(
-                            file,
-                            backup.resolve(source.data(1).relativize(file)),
-                            StandardCopyOption.COPY_ATTRIBUTES);
-                }
-            }
+            Path backup = coldBackup(source);
             source.restart(1);
             source.publish("cold", "d");
             List<String> records = target.read("cold", 4);

@@ -6,6 +6,7 @@ import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.cluster.Starts;
+import io.hadron.client.internal.cluster.StreamName;
 import io.hadron.client.internal.net.Connection;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
@@ -13,11 +14,13 @@ import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.OffsetRequest;
 import io.hadron.proto.wire.OffsetResponse;
+import io.hadron.proto.wire.StreamInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The questions of a link to its source. Each makes one attempt. Thread-safe; nothing blocks. */
 public final class SourceCalls {
@@ -26,11 +29,16 @@ public final class SourceCalls {
 
     private static final int ENDS_AT_ONCE = 256;
 
-    /** Streams by name. A stream that is in neither map does not exist. */
+    /**
+     * Streams by name. A stream that is in neither map does not exist.
+     *
+     * @param wentBack whether the client already knew a later term or id of one of them
+     */
     public record Streams(
             String clusterId,
             Map<String, StreamMetadata> found,
-            Map<String, HadronException> forbidden) {}
+            Map<String, HadronException> forbidden,
+            boolean wentBack) {}
 
     private final Lane lane;
 
@@ -51,8 +59,29 @@ public final class SourceCalls {
 
     private CompletableFuture<Streams> streamsAt(
             Connection node, List<String> names, boolean fresh) {
-        Streams all = new Streams(node.welcome().getClusterId(), new HashMap<>(), new HashMap<>());
-        return ask(node, names, fresh, all).thenApply(done -> all);
+        Streams all =
+                new Streams(node.welcome().getClusterId(), new HashMap<>(), new HashMap<>(), false);
+        List<StreamInfo> known =
+                names.stream()
+                        .flatMap(name -> Stream.ofNullable(lane.known(StreamName.parse(name))))
+                        .toList();
+        return ask(node, names, fresh, all)
+                .thenApply(done ->
+                        new Streams(
+                                all.clusterId(),
+                                all.found(),
+                                all.forbidden(),
+                                known.stream().anyMatch(before -> wentBack(before, all))));
+    }
+
+    private static boolean wentBack(StreamInfo before, Streams all) {
+        StreamMetadata now = all.found().get(before.getNamespace() + "/" + before.getName());
+        if (now == null || now.id() != before.getId()) {
+            return now != null && now.id() < before.getId();
+        }
+        return now.partitions().stream()
+                .limit(before.getPartitionsCount())
+                .anyMatch(at -> at.term() < before.getPartitions(at.index()).getTerm());
     }
 
     private CompletableFuture<Void> ask(
