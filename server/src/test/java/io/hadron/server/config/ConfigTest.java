@@ -61,6 +61,7 @@ class ConfigTest {
                     "kafka.maxTransactionTimeout=1h",
                     "kafka.offsetsRetention=7d",
                     "kafka.initialRebalanceDelay=3s",
+                    "links.directory=",
                     "peer.host=127.0.0.1",
                     "peer.port=7491",
                     "peer.advertised=",

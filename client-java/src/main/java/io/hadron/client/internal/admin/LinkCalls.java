@@ -1,8 +1,11 @@
 package io.hadron.client.internal.admin;
 
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.internal.cluster.StreamName;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.LinkProbe;
 import io.hadron.proto.wire.LinkSourceRequest;
@@ -32,7 +35,10 @@ public final class LinkCalls {
     }
 
     public static LinkCalls of(Admin admin) {
-        return ((AdminCalls) admin).links();
+        if (admin instanceof AdminCalls own) {
+            return own.links();
+        }
+        throw HadronException.of(Fault.of(ErrorCode.INVALID_REQUEST, "this Admin knows no links"));
     }
 
     /**
