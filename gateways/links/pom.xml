@@ -43,5 +43,11 @@
       <artifactId>hadron-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hadron</groupId>
+      <artifactId>hadron-kafka-gateway</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

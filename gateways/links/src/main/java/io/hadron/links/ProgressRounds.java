@@ -21,7 +21,7 @@ final class ProgressRounds {
 
     private final LinkHost host;
     private final LinkThread thread;
-    private final ProgressSync sync = (_, _, _, _) -> Map.of();
+    private final ProgressSync sync = new FollowingGroups();
     private CompletableFuture<Map<Long, String>> last = CompletableFuture.completedFuture(Map.of());
     private Map<Long, String> problems = Map.of();
     private long begunMs = LinkThread.nowMs();

@@ -1,5 +1,6 @@
 package io.hadron.kafka.share;
 
+import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
@@ -16,6 +17,7 @@ import io.hadron.kafka.topic.GroupConfigs;
 import io.hadron.kafka.topic.ObjectEdit;
 import io.hadron.kafka.topic.Refusals;
 import io.hadron.kafka.topic.Topics;
+import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.Catalog;
 import io.hadron.server.api.DataOperations;
 import io.hadron.server.api.GroupFigures;
@@ -139,6 +141,12 @@ record Heartbeat(Client client, Catalog catalog, ShareGroupHeartbeatRequestData 
         }
         if (group != null && !name.sibling(group.spec().stream()).equals(stream)) {
             throw oneTopic();
+        }
+        Failure following =
+                group == null ? null : ProgressInstaller.readOnly(catalog.view(), group.id());
+        if (following != null) {
+            throw new InvalidRequestException(
+                    following.getMessage() + ". " + following.getAdvice());
         }
         return group;
     }

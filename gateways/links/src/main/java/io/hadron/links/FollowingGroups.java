@@ -1,0 +1,225 @@
+package io.hadron.links;
+
+import io.hadron.client.HadronClient;
+import io.hadron.client.HadronException;
+import io.hadron.client.internal.progress.ProgressCalls;
+import io.hadron.client.internal.progress.ProgressReading;
+import io.hadron.client.internal.progress.ProgressRow;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.ObjectId;
+import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressInstall;
+import io.hadron.proto.wire.ProgressInstalled;
+import io.hadron.server.api.ApiConnection;
+import io.hadron.server.link.LinkHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the progress of the source's groups, and installs it in the mirrors that this node leads.
+ */
+final class FollowingGroups implements ProgressSync {
+    private static final Logger LOG = LoggerFactory.getLogger(FollowingGroups.class);
+
+    /** The offsets of one step must fit a call between nodes. */
+    private static final int STEP_BYTES = 256 << 10;
+
+    private static final int NAMED_PROBLEMS = 5;
+
+    /** Copied offsets of Kafka's groups are written this often within their retention. */
+    private static final int RENEWALS = 20;
+
+    private record Subject(ObjectId mirror, String name) {}
+
+    private record Install(MirrorProgress owner, ProgressInstall wire) {}
+
+    private Map<Subject, Long> copiedNanos = Map.of();
+    private Set<String> warned = Set.of();
+    private long renewNanos = System.nanoTime();
+
+    @Override
+    public Map<Long, String> sync(
+            LinkHost host, ApiConnection door, HadronClient source, List<LedMirror> led)
+            throws InterruptedException {
+        long startNanos = System.nanoTime();
+        Map<ObjectId, Followers> followers = Followers.of(host.metadata());
+        List<MirrorProgress> mirrors = new ArrayList<>();
+        for (LedMirror mirror : led) {
+            Followers own = followers.get(mirror.stream().id());
+            if (own != null) {
+                mirrors.add(new MirrorProgress(mirror, own));
+            }
+        }
+        try {
+            if (!mirrors.isEmpty()) {
+                copy(host, source, mirrors);
+            }
+        } catch (HadronException e) {
+            mirrors.forEach(
+                    mirror -> mirror.problems.put(MirrorProgress.ALL, MirrorProgress.reason(e)));
+        }
+        return report(mirrors, startNanos);
+    }
+
+    private void copy(LinkHost host, HadronClient source, List<MirrorProgress> mirrors)
+            throws InterruptedException {
+        ProgressReading reading =
+                ProgressCalls.of(source.admin())
+                        .readForLink(
+                                mirrors.stream().map(each -> each.mirror.sourceName()).toList(),
+                                mirrors.stream()
+                                        .flatMap(each -> each.followers.groups().stream())
+                                        .distinct()
+                                        .toList());
+        Set<String> warnings = new LinkedHashSet<>(reading.warnings());
+        Map<ObjectId, Long> epochs = new HashMap<>();
+        mirrors.forEach(
+                each -> epochs.put(each.mirror.stream().id(), each.mirror.stream().copy().epoch()));
+        boolean renew = System.nanoTime() - renewNanos >= 0;
+        Deque<Install> open = choose(host.metadata(), reading, mirrors);
+        while (!open.isEmpty()) {
+            List<Install> step = nextStep(open);
+            Iterator<ProgressInstalled> results =
+                    host.api()
+                            .progressInstalls()
+                            .install(
+                                    step.stream().map(Install::wire).toList(),
+                                    id -> Objects.requireNonNull(epochs.get(id)),
+                                    renew)
+                            .iterator();
+            for (Install install : step) {
+                ProgressInstalled result = results.next();
+                install.owner.installed(install.wire.getEntry(), result);
+                if (result.getLocal()) {
+                    warnings.add(
+                            "kafka:"
+                                    + install.wire.getEntry().getName()
+                                    + " does not follow on "
+                                    + install.owner.followers.mirror()
+                                    + ": "
+                                    + result.getFailure().getMessage());
+                }
+            }
+        }
+        if (renew) {
+            renewNanos =
+                    System.nanoTime()
+                            + host.config()
+                                    .kafka()
+                                    .offsetsRetention()
+                                    .dividedBy(RENEWALS)
+                                    .toNanos();
+        }
+        String link = mirrors.getFirst().followers.spec().link();
+        warnings.stream()
+                .filter(text -> !warned.contains(text))
+                .forEach(text -> LOG.warn("link {}: {}", link, text));
+        warned = warnings;
+    }
+
+    private static Deque<Install> choose(
+            MetadataView view, ProgressReading reading, List<MirrorProgress> mirrors) {
+        Map<Long, List<ProgressRow>> byStream =
+                reading.rows().stream().collect(Collectors.groupingBy(ProgressRow::stream));
+        Deque<Install> installs = new ArrayDeque<>();
+        for (MirrorProgress each : mirrors) {
+            List<ProgressEntry> entries =
+                    byStream.getOrDefault(each.mirror.sourceStreamId(), List.of()).stream()
+                            .map(FollowingGroups::entry)
+                            .toList();
+            for (ProgressEntry entry : each.choose(reading, entries)) {
+                ControlGroup group =
+                        view.controlGroup(
+                                ControlGroupKind.SPC,
+                                each.mirror.stream().id(),
+                                entry.getPartition());
+                if (group != null) {
+                    installs.add(
+                            new Install(
+                                    each,
+                                    ProgressInstall.newBuilder()
+                                            .setGroup(group.id().value())
+                                            .setEntry(entry)
+                                            .build()));
+                }
+            }
+        }
+        return installs;
+    }
+
+    private static ProgressEntry entry(ProgressRow row) {
+        try {
+            return ProgressEntry.parseFrom(row.toBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Install> nextStep(Deque<Install> open) {
+        List<Install> step = new ArrayList<>();
+        for (int bytes = 0; bytes < STEP_BYTES && !open.isEmpty(); ) {
+            step.add(open.remove());
+            bytes += step.getLast().wire.getSerializedSize();
+        }
+        return step;
+    }
+
+    private Map<Long, String> report(List<MirrorProgress> mirrors, long startNanos) {
+        Map<Subject, Long> copied = new HashMap<>();
+        Map<Long, String> problems = new HashMap<>();
+        for (MirrorProgress each : mirrors) {
+            ObjectId id = each.mirror.stream().id();
+            for (String name : each.subjects()) {
+                Subject subject = new Subject(id, name);
+                if (!each.problems.containsKey(name)
+                        && !each.problems.containsKey(MirrorProgress.ALL)) {
+                    copied.put(subject, startNanos);
+                } else {
+                    copied.computeIfAbsent(subject, copiedNanos::get);
+                }
+            }
+            if (!each.problems.isEmpty()) {
+                problems.put(id.value(), text(id, each.problems));
+            }
+        }
+        copiedNanos = copied;
+        return problems;
+    }
+
+    private String text(ObjectId mirror, SortedMap<String, String> problems) {
+        int more = problems.size() - NAMED_PROBLEMS;
+        return problems.entrySet().stream()
+                .limit(NAMED_PROBLEMS)
+                .map(problem ->
+                        "the progress of "
+                                + problem.getKey()
+                                + age(new Subject(mirror, problem.getKey()))
+                                + ": "
+                                + problem.getValue())
+                .collect(Collectors.joining("; ", "", more > 0 ? "; and " + more + " more" : ""));
+    }
+
+    private String age(Subject subject) {
+        Long last = copiedNanos.get(subject);
+        return last == null
+                ? " is not copied"
+                : " is " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - last) + " s old";
+    }
+}

@@ -1,0 +1,171 @@
+package io.hadron.links;
+
+import io.hadron.client.HadronException;
+import io.hadron.client.internal.progress.ProgressReading;
+import io.hadron.core.model.KafkaGroupName;
+import io.hadron.core.model.KafkaNames;
+import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressInstalled;
+import io.hadron.proto.wire.ProgressOwner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Decides for one mirror and one round which progress is installed, and collects the problems. */
+final class MirrorProgress {
+    /** The subject of a problem that all groups of the mirror have. */
+    static final String ALL = "the groups";
+
+    private static final String ALL_KAFKA = "Kafka's groups";
+
+    final LedMirror mirror;
+    final Followers followers;
+
+    /** By their subjects. */
+    final SortedMap<String, String> problems = new TreeMap<>();
+
+    /** The source's terms before the read, by partition. */
+    private final Map<Integer, Long> proven = new HashMap<>();
+
+    private final Set<String> subjects = new HashSet<>(List.of(ALL, ALL_KAFKA));
+
+    MirrorProgress(LedMirror mirror, Followers followers) {
+        this.mirror = mirror;
+        this.followers = followers;
+        mirror.partitions()
+                .forEach(index -> proven.put(index, mirror.provenTerm().applyAsLong(index)));
+        followers.groups().forEach(name -> subjects.add(subject(name)));
+    }
+
+    /** Returns everything that can have a problem. */
+    Set<String> subjects() {
+        return subjects;
+    }
+
+    /**
+     * Returns the entries to install.
+     *
+     * @param entries those of the mirror's source
+     */
+    List<ProgressEntry> choose(ProgressReading reading, List<ProgressEntry> entries) {
+        Set<Integer> sound = soundPartitions(reading);
+        Set<String> missing = new HashSet<>(followers.groups());
+        List<ProgressEntry> chosen = new ArrayList<>();
+        Map<String, Map<Integer, ProgressEntry>> offsets = new TreeMap<>();
+        for (ProgressEntry entry : entries) {
+            if (entry.getOwner() == ProgressOwner.OWNER_KAFKA_GROUP) {
+                String document = followers.documentOf(entry.getName());
+                missing.remove(document);
+                if (document != null || followers.spec().kafkaGroups()) {
+                    offsets.computeIfAbsent(
+                                    followers.localId(entry.getName()), _ -> new HashMap<>())
+                            .merge(
+                                    entry.getPartition(),
+                                    entry,
+                                    (a, b) -> a.getHead() <= b.getHead() ? a : b);
+                }
+            } else if (followers.groups().contains(entry.getName())) {
+                missing.remove(entry.getName());
+                if (sound.contains(entry.getPartition())) {
+                    chosen.add(entry);
+                }
+            }
+        }
+        Optional<ProgressReading.Unread> coordinator =
+                reading.problems().stream().filter(unread -> unread.stream() == 0).findFirst();
+        if (coordinator.isPresent()) {
+            problems.put(ALL_KAFKA, reason(coordinator.get().cause()));
+        } else if (!sound.isEmpty()) {
+            missing.forEach(name ->
+                    problems.put(
+                            subject(name),
+                            mirror.sourceName()
+                                    + " has no such group at the source, or the link's token may not view it"));
+        }
+        offsets.forEach((id, known) -> addOffsets(chosen, id, known, sound, coordinator.isEmpty()));
+        return chosen;
+    }
+
+    /** A group that was created again lacks some offsets, and their copies must go too. */
+    private static void addOffsets(
+            List<ProgressEntry> chosen,
+            String id,
+            Map<Integer, ProgressEntry> known,
+            Set<Integer> partitions,
+            boolean complete) {
+        ProgressEntry none =
+                ProgressEntry.newBuilder()
+                        .setOwner(ProgressOwner.OWNER_KAFKA_GROUP)
+                        .setHead(-1)
+                        .build();
+        for (int index : partitions) {
+            if (complete || known.containsKey(index)) {
+                chosen.add(
+                        known.getOrDefault(index, none).toBuilder()
+                                .setName(id)
+                                .setPartition(index)
+                                .build());
+            }
+        }
+    }
+
+    /**
+     * Progress means the mirror's records only if it comes from the term in which the source has
+     * proven that it has these records.
+     */
+    private Set<Integer> soundPartitions(ProgressReading reading) {
+        Set<Integer> sound = new TreeSet<>();
+        Set<Integer> doubtful = new HashSet<>();
+        for (ProgressReading.Answer answer : reading.answers()) {
+            int index = answer.partition();
+            if (answer.stream() == mirror.sourceStreamId() && proven.containsKey(index)) {
+                boolean same =
+                        proven.get(index) == answer.term()
+                                && mirror.provenTerm().applyAsLong(index) == answer.term();
+                (same ? sound : doubtful).add(index);
+            }
+        }
+        for (ProgressReading.Unread unread : reading.problems()) {
+            if (unread.stream() == mirror.sourceStreamId()
+                    && proven.containsKey(unread.partition())) {
+                doubtful.add(unread.partition());
+                problems.putIfAbsent(ALL, reason(unread.cause()));
+            }
+        }
+        sound.removeAll(doubtful);
+        if (sound.size() < proven.size()) {
+            problems.putIfAbsent(ALL, "the source has changed during the read");
+        }
+        return sound;
+    }
+
+    void installed(ProgressEntry entry, ProgressInstalled result) {
+        boolean kafka = entry.getOwner() == ProgressOwner.OWNER_KAFKA_GROUP;
+        String subject =
+                subject(kafka ? new KafkaGroupName(entry.getName()).toString() : entry.getName());
+        subjects.add(subject);
+        // Local groups work on a mirror as usual, unless a document asks them to follow.
+        if (result.hasFailure()
+                && (!result.getLocal()
+                        || followers
+                                .kafkaNames()
+                                .contains(KafkaNames.split(entry.getName()).name()))) {
+            problems.putIfAbsent(subject, result.getFailure().getMessage());
+        }
+    }
+
+    static String reason(HadronException failure) {
+        return failure.fault().message();
+    }
+
+    private static String subject(String group) {
+        return "the group " + group;
+    }
+}
