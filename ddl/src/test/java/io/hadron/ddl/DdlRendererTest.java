@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
 import io.hadron.core.cluster.document.DesiredObject.DesiredIssuer;
+import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredNamespace;
 import io.hadron.core.cluster.document.DesiredObject.DesiredRole;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
@@ -26,6 +27,7 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
+import io.hadron.core.model.SchemaObject.LinkInfo;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
@@ -85,6 +87,8 @@ class DdlRendererTest {
     private static DesiredObject desired(SchemaObject object) {
         Labels labels = object.meta().labels();
         return switch (object) {
+            case LinkInfo link ->
+                    new DesiredLink(link.name(), link.meta().labels(), link.spec(), Origin.NONE);
             case SchemaObject.PipelineInfo pipeline ->
                     new DesiredObject.DesiredPipeline(
                             pipeline.name(), object.meta().labels(), pipeline.spec(), Origin.NONE);

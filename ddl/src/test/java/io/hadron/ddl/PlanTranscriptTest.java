@@ -52,6 +52,7 @@ class PlanTranscriptTest {
             strings = {
                 "streams",
                 "compaction",
+                "mirrors",
                 "groups",
                 "branches",
                 "problems",

@@ -9,7 +9,8 @@ import java.time.Instant;
  * @param version metadata version that first contained the entry; grows from entry to entry
  * @param time time of the action, by the clock of the node that requested it
  * @param action {@code forced-recovery}, {@code node-removed-with-loss}, {@code
- *     resumed-without-unsynced} or {@code feature-level-raised}; later versions may add others
+ *     resumed-without-unsynced}, {@code feature-level-raised}, {@code mirror-incomplete}, {@code
+ *     promotion} or {@code forced-promotion}; later versions may add others
  * @param by {@code operator} or {@code node}
  * @param text description of the action
  * @param reason the operator's reason; may be empty

@@ -5,6 +5,7 @@ import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.DesiredObject.DesiredGroup;
 import io.hadron.core.cluster.document.DesiredObject.DesiredLink;
 import io.hadron.core.cluster.document.DesiredObject.DesiredStream;
+import io.hadron.core.cluster.document.DesiredObject.DesiredWork;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.MirrorSpec;
@@ -34,6 +35,7 @@ public final class MirrorRules {
 
     static boolean areUsedBy(DesiredObject wish) {
         return wish instanceof DesiredLink
+                || (wish instanceof DesiredWork work && work.spec().restore() != null)
                 || (wish instanceof DesiredStream stream && stream.wish().mirror() != null)
                 || (wish instanceof DesiredGroup group && group.spec().mirror());
     }

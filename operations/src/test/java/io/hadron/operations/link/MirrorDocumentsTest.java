@@ -1,0 +1,94 @@
+package io.hadron.operations.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Report;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MirrorDocumentsTest {
+    private static ObjectInfo object(String kind, String name, String spec) {
+        return new ObjectInfo(
+                new ObjectRef(kind, "shop", name),
+                1,
+                1,
+                "{kind: Role, spec: {" + spec + "}}",
+                "",
+                "",
+                0);
+    }
+
+    private static Report<String> mirror(
+            String pattern, List<ObjectInfo> source, ObjectInfo... local) {
+        var documents =
+                new MirrorDocuments(
+                        new Mirroring.Order("eu", List.of(), "shop", true, false, false),
+                        source,
+                        List.of(local));
+        documents.add(StreamPattern.parse(pattern, "shop"));
+        return documents.yaml();
+    }
+
+    @Test
+    void carriesSettingsGroupsAndDeadLetters() {
+        List<ObjectInfo> source =
+                List.of(
+                        object(
+                                "Stream",
+                                "orders",
+                                "partitions: 4, replicas: 5, maxRecordSize: 2MiB, retention: {compact: true}, mirror: {restore: x}"),
+                        object("Stream", "letters", ""),
+                        object("Stream", "other", ""),
+                        object(
+                                "Group",
+                                "billing",
+                                "stream: orders, ordering: key, maxInFlight: 7, deadLetter: letters"));
+        assertThat(mirror("ord*", source).json())
+                .isEqualToIgnoringWhitespace(
+                        """
+                        kind: Namespace metadata: name: shop
+                        --- kind: Stream metadata: namespace: shop name: orders
+                        spec: retention: compact: true mirror: link: eu stream: shop/orders kafkaGroups: true
+                        --- kind: Group metadata: namespace: shop name: billing
+                        spec: stream: orders ordering: key maxInFlight: 7 deadLetter: letters mirror: true
+                        --- kind: Stream metadata: namespace: shop name: letters
+                        spec: mirror: link: eu stream: shop/letters kafkaGroups: true
+                        """);
+    }
+
+    @Test
+    void keepsLocalSettingsOriginalsAndOtherMirrors() {
+        Report<String> result =
+                mirror(
+                        "*/*",
+                        List.of(
+                                object("Stream", "kept", "retention: {time: 9d}"),
+                                object("Stream", "ours", "mirror: {link: us}"),
+                                object("Stream", "third", "")),
+                        object(
+                                "Stream",
+                                "kept",
+                                "retention: {time: 2d}, mirror: {link: eu, stream: shop/kept}"),
+                        object("Stream", "ours", ""),
+                        object("Stream", "third", "mirror: {link: asia, stream: shop/third}"));
+        assertThat(result.json())
+                .contains("time: 2d")
+                .doesNotContain("ours", "third", "kafkaGroups");
+        assertThat(String.join(" ", result.notes()))
+                .contains("shop/kept do not follow", "Skipped shop/ours", "Skipped shop/third");
+    }
+
+    @Test
+    void aPatternMustBeValidAndMatch() {
+        List<ObjectInfo> source = List.of(object("Stream", "aba", ""));
+        assertThat(mirror("s*/a*b*a", source).json()).contains("name: aba");
+        for (String pattern : List.of("ab*ba", "ab", "a.a", "other/*", "*c*")) {
+            assertThatThrownBy(() -> mirror(pattern, source))
+                    .hasMessageContaining("no stream of eu matches");
+        }
+        assertThatThrownBy(() -> mirror("a/b/c", source)).hasMessageContaining("is no pattern");
+    }
+}
