@@ -434,9 +434,7 @@ public enum ErrorCode {
             "An internal error: Hadron has a defect.",
             "Report it, with the message.");
 
-    /**
-     * A passing failure may be retried. After an unknown one, the request may still take effect.
-     */
+    /** A passing failure may be retried. After an unknown one, the request may take effect. */
     private enum Kind {
         FINAL,
         PASSING,
@@ -478,10 +476,7 @@ public enum ErrorCode {
         return retryable;
     }
 
-    /**
-     * Whether a request that failed with this code may still take effect (UNKNOWN), if the failure
-     * itself does not say so.
-     */
+    /** Whether a failed request may still take effect (UNKNOWN), if its failure does not say. */
     public boolean mayTakeEffect() {
         return mayTakeEffect;
     }
