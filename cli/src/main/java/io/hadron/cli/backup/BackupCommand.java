@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
         subcommands = {
             BackupRunCommand.class,
             BackupCommand.ListPoints.class,
-            BackupCommand.Verify.class
+            BackupCommand.Verify.class,
+            RestoreCommand.class
         })
 public final class BackupCommand {
     static final Table POINTS =

@@ -32,7 +32,8 @@ import java.util.zip.GZIPOutputStream;
  * The bytes of {@link Contents}: lines of JSON in gzip, so that no reader builds one large tree.
  */
 final class ContentsCodec {
-    private static final int MAX_LINE_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 128 << 20;
+    private static final int MAX_LINE_BYTES = 8 << 20;
     private static final int MAX_LINE_TOKENS = 250_000;
     private static final int MAX_PARTITIONS = 10_000;
     private static final Pattern STREAM = Pattern.compile("[-a-z0-9]{1,63}/[-\\w.~]{1,249}");
@@ -135,7 +136,7 @@ final class ContentsCodec {
                                     + " has more than "
                                     + Figures.size(maxBytes)
                                     + " of documents and progress",
-                            "give the command more memory, as in HADRON_HEAP=-Xmx2g");
+                            "save the streams to several destinations with --stream");
                 }
                 read.split(chunk, count, line);
             }
@@ -148,7 +149,7 @@ final class ContentsCodec {
     }
 
     static Contents decode(String file, ByteBuffer bytes) {
-        return decode(file, bytes, Runtime.getRuntime().maxMemory() / 6);
+        return decode(file, bytes, MAX_BYTES);
     }
 
     private void split(byte[] chunk, int count, ByteArrayOutputStream line) {

@@ -151,7 +151,7 @@ class DamagedBackupTest {
                 ByteBuffer.wrap(
                         ContentsCodec.encode(
                                 new Contents(
-                                        List.of("x".repeat(5 << 20)),
+                                        List.of("x".repeat(9 << 20)),
                                         List.of(),
                                         List.of(),
                                         List.of())));

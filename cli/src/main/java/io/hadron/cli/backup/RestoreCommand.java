@@ -1,0 +1,85 @@
+package io.hadron.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.cli.session.CliCommand;
+import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.Session;
+import io.hadron.operations.Json;
+import io.hadron.operations.backup.inspect.PointChoice;
+import io.hadron.operations.backup.restore.Restore;
+import io.hadron.operations.backup.restore.RestoreOptions;
+import io.hadron.operations.backup.store.BackupStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hadron backup restore}. */
+@Command(
+        name = "restore",
+        description = {
+            "Restore a point into a running cluster, with its offsets and progress.",
+            "Existing objects are never overwritten. Repeating the command resumes it."
+        })
+final class RestoreCommand extends CliCommand {
+    @Mixin private Destination destination = new Destination();
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "Take the newest point not after this time. Default: the newest.")
+    private @Nullable String at;
+
+    @Option(
+            names = "--stream",
+            paramLabel = "STREAM",
+            description =
+                    "Restore only this stream, with its groups and pipelines. May be repeated.")
+    private List<String> streams = new ArrayList<>();
+
+    @Option(
+            names = "--as",
+            paramLabel = "STREAM",
+            description = "Restore only the records of --stream, under this name.")
+    private @Nullable String as;
+
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "Copies of each partition. Default: as saved.")
+    private @Nullable Integer replicas;
+
+    @Option(
+            names = "--keep-all",
+            description = "Drop retention.time and retention.size, so that old records stay.")
+    private boolean keepAll;
+
+    @Override
+    protected int run(Session session) {
+        RestoreOptions options =
+                new RestoreOptions(
+                        PointChoice.time(session, at),
+                        streams.stream().map(session::stream).toList(),
+                        as == null ? null : session.stream(as),
+                        replicas,
+                        keepAll);
+        try (BackupStore store = destination.open(session)) {
+            session.output().object(Restore.run(session, store, options), RestoreCommand::text);
+        }
+        return ExitCode.OK;
+    }
+
+    private static String text(ObjectNode node) {
+        return Json.texts(node.path("objects")).stream()
+                        .map(object -> object + " restored\n")
+                        .collect(Collectors.joining())
+                + "Restored point "
+                + node.path("point").asText()
+                + " of "
+                + node.path("time").asText()
+                + ".\n";
+    }
+}

@@ -1,0 +1,60 @@
+package io.hadron.operations.backup.restore;
+
+import io.hadron.client.Fault;
+import io.hadron.client.HadronException;
+import io.hadron.client.admin.CallerDescription;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.Call;
+import io.hadron.operations.RenderedYaml;
+import io.hadron.proto.ErrorCode;
+import java.util.List;
+
+/** Refuses a restore that the cluster cannot take. Changes nothing. */
+final class Admission {
+    private Admission() {}
+
+    /** The rights to import and to promote cannot be tried before the mirrors exist. */
+    static void checkCaller(Call call) {
+        CallerDescription caller = call.admin().access().whoAmI();
+        if (caller.mode().equals("required")
+                && caller.documents().stream()
+                        .noneMatch(role ->
+                                RenderedYaml.read(role)
+                                        .at("/spec/cluster")
+                                        .asText()
+                                        .equals("admin"))) {
+            throw HadronException.of(
+                    Fault.of(
+                                    ErrorCode.FORBIDDEN,
+                                    caller.id()
+                                            + " lacks the cluster right admin, which a restore needs")
+                            .withAdvice("Use a token or a user with the role admin."));
+        }
+    }
+
+    /** Returns the staged documents of the objects that are still to be created. */
+    static ChangeSets missing(Call call, List<Draft> drafts, ClusterObjects cluster, String tag) {
+        List<ObjectRef> refs = drafts.stream().filter(Draft::hasState).map(Draft::ref).toList();
+        List<ObjectRef> taken =
+                refs.stream()
+                        .filter(ref -> cluster.find(ref) != null && !cluster.isStaged(ref))
+                        .toList();
+        // The last step can take several change sets, and leave some objects finished.
+        boolean promoted = refs.stream().anyMatch(cluster::isPromoted);
+        boolean lastStep =
+                promoted
+                        && refs.stream().anyMatch(cluster::isStaged)
+                        && taken.stream()
+                                .allMatch(ref ->
+                                        !ref.kind().equals("Stream") || cluster.isPromoted(ref));
+        if (!taken.isEmpty() && !lastStep) {
+            throw cluster.conflict(taken);
+        }
+        ChangeSets missing =
+                new ChangeSets(
+                        drafts.stream().filter(draft -> cluster.find(draft.ref()) == null).toList(),
+                        draft -> draft.staged(tag));
+        missing.check(call.admin());
+        return missing;
+    }
+}

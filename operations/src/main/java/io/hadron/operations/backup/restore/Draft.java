@@ -1,0 +1,131 @@
+package io.hadron.operations.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.operations.RenderedYaml;
+import io.hadron.operations.backup.format.SavedDocument;
+import io.hadron.operations.backup.format.SavedStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An object to restore.
+ *
+ * @param document the document that the object has in the end
+ * @param records the records of a stream; null for other kinds, and for a stream that stays empty
+ */
+record Draft(ObjectRef ref, ObjectNode document, boolean paused, @Nullable SavedStream records) {
+    /** Marks the objects of an unfinished restore. Its value is the restore's tag. */
+    static final String LABEL = "hadron/restoring";
+
+    /** The kinds, each after those that it can name. */
+    static final List<String> KINDS =
+            List.of(
+                    "Namespace",
+                    "Role",
+                    "Issuer",
+                    "Link",
+                    "Stream",
+                    "Group",
+                    "Pipeline",
+                    "Account",
+                    "Plugin",
+                    "Connector",
+                    "Job");
+
+    /**
+     * Takes the names from {@code ref}, so that a document changes only the object that was
+     * checked.
+     */
+    static Draft of(ObjectRef ref, SavedDocument saved, @Nullable SavedStream records) {
+        ObjectNode document = RenderedYaml.read(saved.yaml()).put("kind", ref.kind());
+        ObjectNode metadata = document.withObjectProperty("metadata").put("name", ref.name());
+        if (!ref.namespace().isEmpty()) {
+            metadata.put("namespace", ref.namespace());
+        }
+        if (metadata.path("labels") instanceof ObjectNode labels) {
+            labels.remove(LABEL);
+        }
+        return new Draft(ref, document, saved.paused(), records);
+    }
+
+    static ObjectRef stream(String name) {
+        int slash = name.indexOf('/');
+        return new ObjectRef("Stream", name.substring(0, slash), name.substring(slash + 1));
+    }
+
+    String name() {
+        return ref.namespace() + "/" + ref.name();
+    }
+
+    boolean is(String... kinds) {
+        return List.of(kinds).contains(ref.kind());
+    }
+
+    boolean ownsStreams() {
+        return is("Connector", "Job", "Plugin");
+    }
+
+    /** Returns true if the object has records or progress, and so is created in a staged form. */
+    boolean hasState() {
+        return is("Stream", "Group", "Pipeline") || ownsStreams();
+    }
+
+    boolean isSource() {
+        return is("Connector") && spec().has("source");
+    }
+
+    ObjectNode spec() {
+        return document.withObjectProperty("spec");
+    }
+
+    /** Returns the stream that a group or pipeline reads. */
+    ObjectRef input() {
+        return new ObjectRef(
+                "Stream", ref.namespace(), spec().path(is("Group") ? "stream" : "input").asText());
+    }
+
+    /** Returns the streams that a group or pipeline writes. */
+    List<ObjectRef> outputs() {
+        List<ObjectRef> outputs = new ArrayList<>();
+        if (spec().has("deadLetter")) {
+            outputs.add(
+                    new ObjectRef("Stream", ref.namespace(), spec().path("deadLetter").asText()));
+        }
+        for (JsonNode stage : spec().path("stages")) {
+            for (JsonNode output : stage.path("outputs")) {
+                outputs.add(
+                        new ObjectRef(
+                                "Stream",
+                                output.path("namespace").asText(ref.namespace()),
+                                output.path("stream").asText()));
+            }
+        }
+        return outputs;
+    }
+
+    /**
+     * Returns the document for the time of the restore, in which no application uses the object.
+     */
+    ObjectNode staged(String tag) {
+        if (!hasState()) {
+            return document;
+        }
+        ObjectNode staged = document.deepCopy();
+        staged.withObjectProperty("metadata").putObject("labels").put(LABEL, tag);
+        ObjectNode spec = staged.withObjectProperty("spec");
+        if (is("Stream")) {
+            spec.putObject("mirror").put("restore", tag);
+        } else if (is("Group")) {
+            spec.put("mirror", true);
+        } else if (ownsStreams()) {
+            spec.put("restore", tag);
+        }
+        if (is("Connector", "Job")) {
+            spec.putObject("workers").put("hadron-restoring", "unfinished");
+        }
+        return staged;
+    }
+}

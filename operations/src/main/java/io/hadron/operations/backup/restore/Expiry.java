@@ -1,0 +1,73 @@
+package io.hadron.operations.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.DurationText;
+import io.hadron.operations.backup.format.PartitionKey;
+import io.hadron.operations.backup.format.PointReader;
+import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.proto.batch.BatchView;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the streams whose retention deletes restored records at once. */
+final class Expiry implements PointReader.Sink {
+    private final Map<Long, Long> oldestMs = new HashMap<>();
+    private final Map<PartitionKey, Long> bytes = new HashMap<>();
+
+    @Override
+    public void accept(PartitionKey partition, ByteBuffer batches) {
+        long oldest = Long.MAX_VALUE;
+        BatchView batch = new BatchView();
+        for (int at = batches.position(); at < batches.limit(); at += batch.sizeBytes()) {
+            if (!batch.wrap(batches, at).isControl() && batch.recordCount() > 0) {
+                oldest = Math.min(oldest, batch.maxTimestamp());
+            }
+        }
+        oldestMs.merge(partition.stream(), oldest, Math::min);
+        bytes.merge(partition, (long) batches.remaining(), Long::sum);
+    }
+
+    List<String> warnings(List<Draft> drafts, Instant now) {
+        List<String> warnings = new ArrayList<>();
+        for (Draft draft : drafts) {
+            String limit =
+                    draft.records() == null
+                            ? null
+                            : exceeded(draft.records(), draft.spec().path("retention"), now);
+            if (limit != null) {
+                warnings.add(
+                        limit
+                                + " will delete restored records of "
+                                + draft.name()
+                                + ". To keep them, delete the stream and restore it with --keep-all");
+            }
+        }
+        return warnings;
+    }
+
+    private @Nullable String exceeded(SavedStream stream, JsonNode retention, Instant now) {
+        String time = retention.path("time").asText();
+        if (!time.isEmpty()
+                && oldestMs.getOrDefault(stream.id(), Long.MAX_VALUE)
+                        < now.minus(DurationText.parse(time)).toEpochMilli()) {
+            return "retention.time " + time;
+        }
+        String size = retention.path("size").asText();
+        long largest =
+                IntStream.range(0, stream.partitions().size())
+                        .mapToLong(index ->
+                                bytes.getOrDefault(new PartitionKey(stream.id(), index), 0L))
+                        .max()
+                        .orElse(0);
+        return !size.isEmpty() && largest > DataSize.parse(size).bytes()
+                ? "retention.size " + size
+                : null;
+    }
+}

@@ -1,0 +1,57 @@
+package io.hadron.operations.backup.restore;
+
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.backup.format.Contents;
+import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.operations.work.Document;
+import io.hadron.operations.work.Documents;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Pairs the saved streams of sinks, jobs and plugins with the new ones, whose names have new ids.
+ */
+final class OwnedStreams {
+    private final Map<ObjectRef, Map<Owned, SavedStream>> byOwner = new HashMap<>();
+
+    OwnedStreams(Contents contents) {
+        for (SavedStream stream : contents.streams()) {
+            ObjectRef ref = Draft.stream(stream.name());
+            Owned part = Owned.part(ref.name());
+            if (part != null && part.isRestored()) {
+                byOwner.computeIfAbsent(owner(ref.namespace(), ref.name()), _ -> new TreeMap<>())
+                        .put(part, stream);
+            }
+        }
+    }
+
+    static ObjectRef owner(String namespace, String ownedName) {
+        var owner = Objects.requireNonNull(Owned.owner(namespace, ownedName));
+        return new ObjectRef(owner.kind().text(), namespace, owner.name());
+    }
+
+    /**
+     * A source gets none: its tasks rely on ids whose records are trimmed, and so are not saved.
+     */
+    Map<Owned, SavedStream> saved(Draft owner) {
+        return owner.isSource() ? Map.of() : byOwner.getOrDefault(owner.ref(), Map.of());
+    }
+
+    /** Returns the streams of an owner that exists in its staged form. */
+    List<Mirror> mirrors(Draft owner, ClusterObjects cluster) {
+        Document staged = Documents.of(cluster.get(owner.ref()));
+        return Stream.of(Owned.values())
+                .filter(part -> part.isStream() && part.isRestored() && staged.owns(part))
+                .map(part ->
+                        new Mirror(
+                                staged.owned(part),
+                                cluster.get(Draft.stream(staged.owned(part))).id(),
+                                saved(owner).get(part)))
+                .toList();
+    }
+}

@@ -1,0 +1,156 @@
+package io.hadron.operations.backup.restore;
+
+import io.hadron.client.HadronClient;
+import io.hadron.client.internal.ClientRuntime;
+import io.hadron.client.internal.copy.Importer;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.PartitionKey;
+import io.hadron.operations.backup.format.PointReader;
+import io.hadron.operations.backup.format.SavedPartition;
+import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.operations.backup.format.StoreCalls;
+import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.CopiedBatches;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+
+/**
+ * Sends the records of a point to the mirrors, from their present ends on. All partitions share one
+ * window.
+ */
+final class RecordImport {
+    private static final long WINDOW_BYTES = 16 << 20;
+    private static final int WINDOW_REQUESTS = 512;
+
+    /** A small slice would keep the whole range alive that was read with it. */
+    private static final int COPIED_BYTES = 256 << 10;
+
+    private record Sent(CompletableFuture<Long> answer, long bytes, LongConsumer then) {}
+
+    private static final class Partition {
+        final String name;
+        final Importer importer;
+        final SavedPartition saved;
+        long sentEnd;
+        long storedEnd;
+
+        Partition(String name, Importer importer, SavedPartition saved) {
+            this.name = name;
+            this.importer = importer;
+            this.saved = saved;
+        }
+    }
+
+    private final Map<PartitionKey, Partition> partitions = new LinkedHashMap<>();
+    private final Deque<Sent> window = new ArrayDeque<>();
+    private final LongConsumer done;
+    private long windowBytes;
+
+    RecordImport(HadronClient client, List<Mirror> mirrors, LongConsumer done) {
+        this.done = done;
+        var copies = ClientRuntime.copies(client);
+        for (Mirror mirror : mirrors) {
+            SavedStream saved = mirror.saved();
+            for (int index = 0; saved != null && index < saved.partitions().size(); index++) {
+                partitions.put(
+                        new PartitionKey(saved.id(), index),
+                        new Partition(
+                                mirror.name() + "/" + index,
+                                copies.importer(mirror.name(), mirror.id(), index),
+                                saved.partitions().get(index)));
+            }
+        }
+    }
+
+    void run(PointReader point) {
+        for (Partition partition : partitions.values()) {
+            await(
+                    new Sent(
+                            partition.importer.end(),
+                            0,
+                            end -> {
+                                partition.sentEnd = end;
+                                partition.storedEnd = end;
+                            }));
+        }
+        drain();
+        point.read(
+                key -> partitions.containsKey(key) ? partitions.get(key).sentEnd : Long.MAX_VALUE,
+                this::add,
+                done);
+        partitions.values().forEach(partition -> leadIn(partition, partition.saved.first()));
+        drain();
+        for (Partition partition : partitions.values()) {
+            if (partition.storedEnd != partition.saved.end()) {
+                throw OperationFailure.failed(
+                        partition.name
+                                + " ends at "
+                                + partition.storedEnd
+                                + ", but the point ends at "
+                                + partition.saved.end(),
+                        "delete the stream, and restore it again");
+            }
+        }
+    }
+
+    private void add(PartitionKey key, ByteBuffer batches) {
+        Partition partition = Objects.requireNonNull(partitions.get(key));
+        leadIn(partition, Math.min(partition.saved.first(), BatchView.of(batches, 0).baseOffset()));
+        send(
+                partition,
+                batches.remaining() < COPIED_BYTES
+                        ? ByteBuffer.allocate(batches.remaining()).put(batches).flip()
+                        : batches);
+    }
+
+    /** Fills the offsets that retention had deleted before the point. */
+    private void leadIn(Partition partition, long first) {
+        if (partition.sentEnd < first) {
+            for (ByteBuffer batch : CopiedBatches.leadIn(first)) {
+                if (BatchView.of(batch, 0).baseOffset() >= partition.sentEnd) {
+                    send(partition, batch);
+                }
+            }
+        }
+    }
+
+    private void send(Partition partition, ByteBuffer batches) {
+        BatchView batch = new BatchView();
+        for (int at = 0; at < batches.limit(); at += batch.sizeBytes()) {
+            partition.sentEnd = batch.wrap(batches, at).nextOffset();
+        }
+        await(
+                new Sent(
+                        partition.importer.append(List.of(batches)),
+                        batches.limit(),
+                        end -> partition.storedEnd = end));
+    }
+
+    private void await(Sent request) {
+        window.add(request);
+        windowBytes += request.bytes();
+        while (windowBytes > WINDOW_BYTES || window.size() > WINDOW_REQUESTS) {
+            awaitOldest();
+        }
+    }
+
+    private void drain() {
+        while (!window.isEmpty()) {
+            awaitOldest();
+        }
+    }
+
+    private void awaitOldest() {
+        Sent oldest = window.remove();
+        oldest.then().accept(StoreCalls.await(oldest.answer()));
+        windowBytes -= oldest.bytes();
+        done.accept(oldest.bytes());
+    }
+}

@@ -1,0 +1,219 @@
+package io.hadron.operations.backup.restore;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.internal.admin.PromoteCalls;
+import io.hadron.operations.Call;
+import io.hadron.operations.Figures;
+import io.hadron.operations.backup.format.BadFile;
+import io.hadron.operations.backup.format.Catalog;
+import io.hadron.operations.backup.format.ChainCheck;
+import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.format.PointReader;
+import io.hadron.operations.backup.format.SavedPartition;
+import io.hadron.operations.backup.format.SavedPoint;
+import io.hadron.operations.backup.format.SavedStream;
+import io.hadron.operations.backup.inspect.PointChoice;
+import io.hadron.operations.backup.inspect.StatusLines;
+import io.hadron.operations.backup.store.BackupStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The steps of {@code hadron backup restore}. Each step may be repeated. */
+public final class Restore {
+    private static final int CALLS_AT_ONCE = 16;
+
+    private final Call call;
+    private final StatusLines status;
+    private final RestoreOptions options;
+    private final SavedPoint point;
+    private final OwnedStreams owned;
+    private final String tag;
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    private Restore(Call call, StatusLines status, RestoreOptions options, SavedPoint point) {
+        this.call = call;
+        this.status = status;
+        this.options = options;
+        this.point = point;
+        this.owned = new OwnedStreams(point.contents());
+        this.tag = options.tag(point.manifest());
+    }
+
+    /** Restores a point, or finishes its restore. */
+    public static ObjectNode run(Call call, BackupStore store, RestoreOptions options) {
+        try (StatusLines status = new StatusLines(call::say, "Reading the manifests")) {
+            Catalog catalog = Catalog.read(store);
+            ChainCheck chain = PointChoice.choose(catalog, options.at(), call::say);
+            chain.badFiles().forEach(Catalog::refuse);
+            catalog.foreign().forEach(Catalog::refuse);
+            SavedPoint point = catalog.open(chain.manifests().getLast());
+            Readers.check(point);
+            return new Restore(call, status, options, point).run(catalog, chain.manifests());
+        } catch (BadFile e) {
+            throw e.failure();
+        }
+    }
+
+    private ObjectNode run(Catalog catalog, List<Manifest> chain) {
+        status.step("Checking the cluster");
+        Admission.checkCaller(call);
+        ClusterObjects cluster = survey();
+        Scope scope = new Scope(point, options, cluster);
+        List<Draft> drafts = scope.drafts();
+        var _ = Admission.missing(call, drafts, cluster, tag);
+
+        Expiry expiry = new Expiry();
+        PointReader records =
+                PointReader.check(
+                        catalog,
+                        chain,
+                        savedStreams(drafts),
+                        options.streams().isEmpty(),
+                        expiry,
+                        status.step("Checking the backup", -1));
+        // The check may have taken hours.
+        ChangeSets missing = Admission.missing(call, drafts, survey(), tag);
+        call.say(
+                "Restoring point "
+                        + point.manifest().point()
+                        + " of "
+                        + point.manifest().time()
+                        + ": "
+                        + Figures.size(records.bytes())
+                        + ".");
+        scope.warnings().forEach(this::warn);
+        expiry.warnings(drafts, Instant.now()).forEach(this::warn);
+        try {
+            status.step("Creating the objects");
+            missing.apply(call.admin());
+            complete(drafts, records);
+        } catch (RuntimeException e) {
+            call.say(
+                    "The restore is unfinished. To resume it, repeat the command with --at "
+                            + point.manifest().time());
+            throw e;
+        }
+        expiry.warnings(drafts, Instant.now()).forEach(this::warn);
+        if (drafts.stream().anyMatch(draft -> draft.is("Role"))) {
+            warn(
+                    "a backup has roles, but no users and tokens. Create them with hadron user create and hadron token create");
+        }
+        return json(drafts, records.bytes());
+    }
+
+    private void complete(List<Draft> drafts, PointReader records) {
+        ClusterObjects cluster = survey();
+        List<Draft> staged =
+                drafts.stream().filter(draft -> cluster.isStaged(draft.ref())).toList();
+        List<Mirror> streams = streams(staged, cluster);
+        List<Mirror> mirrors =
+                streams.stream()
+                        .filter(stream -> !cluster.isPromoted(Draft.stream(stream.name())))
+                        .toList();
+        Readers readers =
+                new Readers(
+                        call,
+                        cluster,
+                        options.as() == null ? point.contents().progress() : List.of());
+        if (!mirrors.isEmpty()) {
+            new RecordImport(
+                            call.client(),
+                            mirrors,
+                            status.step("Restoring records", records.bytes()))
+                    .run(records);
+            status.step("Restoring progress");
+            each(mirrors, this::trim);
+            each(mirrors, mirror -> readers.install(mirror).forEach(this::warn));
+            each(staged, readers::pause);
+            status.step("Making the streams writable");
+            PromoteCalls.of(call.admin()).promote(mirrors.stream().map(Mirror::id).toList());
+        }
+        status.step("Applying the documents");
+        staged.stream()
+                .flatMap(draft -> Stream.ofNullable(readers.warning(draft)))
+                .forEach(this::warn);
+        // An object that was deleted meanwhile must not come back empty.
+        ClusterObjects now = survey();
+        staged.forEach(draft -> now.get(draft.ref()));
+        new ChangeSets(staged, Draft::document).apply(call.admin());
+    }
+
+    private List<SavedStream> savedStreams(List<Draft> drafts) {
+        return drafts.stream()
+                .flatMap(draft ->
+                        Stream.concat(
+                                Stream.ofNullable(draft.records()),
+                                owned.saved(draft).values().stream()))
+                .toList();
+    }
+
+    private List<Mirror> streams(List<Draft> staged, ClusterObjects cluster) {
+        List<Mirror> streams = new ArrayList<>();
+        for (Draft draft : staged) {
+            if (draft.is("Stream")) {
+                streams.add(
+                        new Mirror(draft.name(), cluster.get(draft.ref()).id(), draft.records()));
+            } else if (draft.ownsStreams()) {
+                streams.addAll(owned.mirrors(draft, cluster));
+            }
+        }
+        return streams;
+    }
+
+    /** Gives each partition its first offset, which may lie within a batch. */
+    private void trim(Mirror mirror) {
+        List<SavedPartition> saved =
+                mirror.saved() == null ? List.of() : mirror.saved().partitions();
+        each(
+                IntStream.range(0, saved.size())
+                        .filter(index -> saved.get(index).first() > 0)
+                        .boxed()
+                        .toList(),
+                index -> call.admin().trim(mirror.name(), index, saved.get(index).first()));
+    }
+
+    private ClusterObjects survey() {
+        return new ClusterObjects(call.admin(), tag);
+    }
+
+    private static <T> void each(List<T> items, Consumer<T> work) {
+        var _ =
+                items.stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        CALLS_AT_ONCE,
+                                        item -> {
+                                            work.accept(item);
+                                            return item;
+                                        }))
+                        .toList();
+    }
+
+    private synchronized void warn(String text) {
+        if (warnings.add(text)) {
+            call.say("warning: " + text);
+        }
+    }
+
+    private ObjectNode json(List<Draft> drafts, long bytes) {
+        ObjectNode json =
+                point.manifest()
+                        .json()
+                        .put("bytes", bytes)
+                        .put(
+                                "streams",
+                                drafts.stream().filter(draft -> draft.is("Stream")).count());
+        ArrayNode objects = json.putArray("objects");
+        drafts.forEach(draft -> objects.add(draft.ref().toString()));
+        warnings.forEach(json.putArray("warnings")::add);
+        return json;
+    }
+}

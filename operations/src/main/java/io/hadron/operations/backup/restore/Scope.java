@@ -1,0 +1,230 @@
+package io.hadron.operations.backup.restore;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.model.Owned;
+import io.hadron.operations.FailureKind;
+import io.hadron.operations.Json;
+import io.hadron.operations.OperationFailure;
+import io.hadron.operations.backup.format.BadFile;
+import io.hadron.operations.backup.format.SavedDocument;
+import io.hadron.operations.backup.format.SavedPoint;
+import io.hadron.operations.backup.format.SavedStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Chooses the objects of a point that a restore brings back, and writes their documents. */
+final class Scope {
+    private final RestoreOptions options;
+    private final ClusterObjects cluster;
+    private final Map<ObjectRef, SavedDocument> documents = new LinkedHashMap<>();
+    private final Map<ObjectRef, SavedStream> streams = new LinkedHashMap<>();
+    private final Map<ObjectRef, List<Draft>> readers = new HashMap<>();
+    private final Map<ObjectRef, Draft> chosen = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    Scope(SavedPoint point, RestoreOptions options, ClusterObjects cluster) {
+        this.options = options;
+        this.cluster = cluster;
+        index(point);
+        List<ObjectRef> roots =
+                options.streams().isEmpty()
+                        ? List.copyOf(streams.keySet())
+                        : options.streams().stream().map(Draft::stream).toList();
+        for (ObjectRef root : roots) {
+            if (!streams.containsKey(root)) {
+                throw new OperationFailure(
+                        FailureKind.NOT_FOUND,
+                        "point "
+                                + point.manifest().point()
+                                + " of "
+                                + point.manifest().time()
+                                + " does not have "
+                                + root,
+                        "choose another point with --at"
+                                + (streams.isEmpty()
+                                        ? ""
+                                        : ", or one of "
+                                                + ClusterObjects.names(
+                                                        streams.values().stream()
+                                                                .map(SavedStream::name)
+                                                                .toList())));
+            }
+            addStream(root, options.as() == null ? root : Draft.stream(options.as()));
+        }
+        if (options.as() == null) {
+            addReaders(new ArrayDeque<>(roots));
+            addOthers(options.streams().isEmpty() && point.contents().selection().isEmpty());
+        }
+    }
+
+    private void index(SavedPoint point) {
+        for (SavedDocument saved : point.contents().documents()) {
+            ObjectRef ref = saved.ref();
+            if (!Draft.KINDS.contains(ref.kind()) || ref.namespace().startsWith("_")) {
+                throw OperationFailure.failed(
+                        point.manifest().file()
+                                + " has "
+                                + ref
+                                + ", which this version cannot restore",
+                        "use the version of Hadron that wrote it, or a newer one");
+            }
+            if (!Owned.isOwned(ref.name())) {
+                documents.put(ref, saved);
+            }
+        }
+        for (SavedStream stream : point.contents().streams()) {
+            if (!stream.isOwned()) {
+                if (!documents.containsKey(Draft.stream(stream.name()))) {
+                    throw BadFile.damaged(
+                            point.manifest().file(),
+                            "its point lacks the document of " + stream.name());
+                }
+                streams.put(Draft.stream(stream.name()), stream);
+            }
+        }
+        for (Draft reader : saved("Group", "Pipeline")) {
+            reader.spec().remove("mirror");
+            readers.computeIfAbsent(reader.input(), _ -> new ArrayList<>()).add(reader);
+        }
+    }
+
+    private List<Draft> saved(String... kinds) {
+        return documents.values().stream()
+                .filter(saved -> List.of(kinds).contains(saved.ref().kind()))
+                .map(saved -> Draft.of(saved.ref(), saved, null))
+                .toList();
+    }
+
+    private SavedDocument savedOrDefault(ObjectRef ref) {
+        return documents.getOrDefault(ref, new SavedDocument(ref, "", false));
+    }
+
+    private void addStream(ObjectRef saved, ObjectRef target) {
+        SavedStream records = streams.get(saved);
+        Draft draft = Draft.of(target, savedOrDefault(saved), records);
+        ObjectNode spec = draft.spec();
+        if (spec.remove("mirror") != null) {
+            warnings.add(
+                    saved
+                            + " was a mirror. It comes back as an ordinary stream, which copies nothing");
+        }
+        if (records != null && !records.partitions().isEmpty()) {
+            spec.put("partitions", records.partitions().size());
+            if (!spec.has("maxRecordSize") && records.maxRecordBytes() > 0) {
+                spec.put("maxRecordSize", records.maxRecordBytes());
+            }
+        }
+        if (options.replicas() != null) {
+            spec.put("replicas", options.replicas());
+        }
+        if (options.keepAll() && spec.path("retention") instanceof ObjectNode retention) {
+            retention.remove(List.of("time", "size"));
+        }
+        chosen.put(target, draft);
+        ObjectRef namespace = new ObjectRef("Namespace", "", target.namespace());
+        if (cluster.find(namespace) == null) {
+            chosen.computeIfAbsent(
+                    namespace, _ -> Draft.of(namespace, savedOrDefault(namespace), null));
+        }
+    }
+
+    /** Adds groups and pipelines, and the missing streams that they write. */
+    private void addReaders(Deque<ObjectRef> inputs) {
+        while (!inputs.isEmpty()) {
+            for (Draft reader : readers.getOrDefault(inputs.remove(), List.of())) {
+                chosen.put(reader.ref(), reader);
+                for (ObjectRef output : reader.outputs()) {
+                    if (chosen.containsKey(output)) {
+                        continue;
+                    }
+                    if (cluster.find(output) != null && !cluster.isStaged(output)) {
+                        warnings.add(
+                                output
+                                        + " exists and stays as it is. "
+                                        + reader.ref()
+                                        + " may write records to it again");
+                    } else if (streams.containsKey(output)) {
+                        addStream(output, output);
+                        inputs.add(output);
+                        warnings.add(
+                                output + " is restored too, since " + reader.ref() + " needs it");
+                    } else {
+                        addStream(output, output);
+                        warnings.add(
+                                output
+                                        + " is created empty: "
+                                        + reader.ref()
+                                        + " needs it, and the point lacks its records");
+                    }
+                }
+            }
+        }
+    }
+
+    private void addOthers(boolean everything) {
+        if (options.streams().isEmpty()) {
+            saved("Namespace", "Role", "Issuer", "Link", "Account").forEach(this::addUnlessPresent);
+        }
+        if (everything) {
+            saved("Plugin").forEach(this::addUnlessPresent);
+        }
+        for (Draft work : saved("Connector", "Job")) {
+            if (everything) {
+                chosen.put(work.ref(), work);
+            } else if (usesChosen(work)) {
+                warnings.add(
+                        work.ref()
+                                + " is left out: only a restore of a whole cluster has connectors and jobs");
+            }
+        }
+    }
+
+    private boolean usesChosen(Draft work) {
+        String namespace = work.ref().namespace();
+        return chosen.containsKey(
+                        new ObjectRef(
+                                "Pipeline",
+                                namespace,
+                                work.spec().path("stage").asText().replaceFirst("/.*", "")))
+                || Stream.of("/input", "/output", "/config/stream")
+                        .anyMatch(field ->
+                                chosen.containsKey(
+                                        new ObjectRef(
+                                                "Stream",
+                                                namespace,
+                                                work.spec().at(field).asText())));
+    }
+
+    /** A saved role or issuer could lock the operator out, or undo a later repair. */
+    private void addUnlessPresent(Draft draft) {
+        if (!cluster.isForeign(draft.ref())) {
+            chosen.put(draft.ref(), draft);
+        } else if (!cluster.document(draft.ref()).equals(draft.document())) {
+            warnings.add(
+                    draft.ref()
+                            + " exists and stays as it is. The point has: "
+                            + Json.compact(draft.document()));
+        }
+    }
+
+    /** Returns the objects, each after those that it needs. */
+    List<Draft> drafts() {
+        return chosen.values().stream()
+                .sorted(Comparator.comparingInt(draft -> Draft.KINDS.indexOf(draft.ref().kind())))
+                .toList();
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+}
