@@ -29,7 +29,6 @@ import io.hadron.client.admin.TransactionInfo;
 import io.hadron.client.admin.TransactionList;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.pipeline.PipelineCalls;
-import io.hadron.client.internal.progress.ProgressCalls;
 import io.hadron.client.internal.transaction.TransactionQueries;
 import io.hadron.proto.frame.Method;
 import java.time.Duration;
@@ -64,8 +63,8 @@ public final class AdminCalls implements Admin {
         return new LinkCalls(calls);
     }
 
-    public ProgressCalls progress() {
-        return new ProgressCalls(lane);
+    public Lane lane() {
+        return lane;
     }
 
     /** Returns the calls with another request timeout, on the same connections. */

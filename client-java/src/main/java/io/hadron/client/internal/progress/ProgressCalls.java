@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 public final class ProgressCalls {
     private final Lane lane;
 
-    public ProgressCalls(Lane lane) {
+    private ProgressCalls(Lane lane) {
         this.lane = lane;
     }
 
     public static ProgressCalls of(Admin admin) {
-        return ((AdminCalls) admin).progress();
+        return new ProgressCalls(((AdminCalls) admin).lane());
     }
 
     /**
