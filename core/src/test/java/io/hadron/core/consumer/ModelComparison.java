@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.consumer.ModelGroup.ModelPlace;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Says whether machine and model agree on every offset of every group. */
 final class ModelComparison {
@@ -25,6 +26,12 @@ final class ModelComparison {
             TreeMap<Long, Integer> credit = new TreeMap<>();
             status.members().forEach(m -> credit.put(m.member(), m.credit()));
             assertThat(credit).isEqualTo(group.credit);
+            TreeSet<Long> open = new TreeSet<>(group.unfinished.keySet());
+            group.letters.forEach(letter -> open.add(letter.offset()));
+            OffsetRanges.Builder unfinished = OffsetRanges.builder();
+            open.headSet(group.head).forEach(unfinished::add);
+            assertThat(machine.progress(group.id))
+                    .isEqualTo(new GroupProgress(group.head, unfinished.build()));
             for (long offset = 0; offset <= end; offset++) {
                 compare(machine, model, group, offset);
             }

@@ -1,0 +1,59 @@
+package io.hadron.core.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.core.model.Ordering;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class PipelineProgressTest {
+    private static final PipelineProgress SAVED =
+            new PipelineProgress(9, new TreeMap<>(Map.of(2L, 4L)), new TreeMap<>(Map.of(0L, 50L)));
+
+    private final Rig rig = new Rig(10, Ordering.NONE, 10);
+
+    @Test
+    void anInstanceIsUnfinishedUntilItsOutputsArePlaced() {
+        rig.start(1);
+        rig.join("a", 1);
+        rig.join("b", 1);
+        rig.complete(rig.offer().getFirst());
+        rig.complete(rig.offer().getFirst());
+        rig.start(2);
+
+        assertThat(rig.phases()).containsExactly(Phase.DONE, Phase.RUNNING);
+        assertThat(rig.view().unfinishedInstances()).containsExactly(0L, 1L);
+        rig.placeAll();
+        assertThat(rig.view().unfinishedInstances()).containsExactly(1L);
+    }
+
+    @Test
+    void eachRestoreKeepsTheEarlierKeysInLogAndSnapshot() {
+        rig.step(new PipelineInput.Restore(Rig.ID, SAVED.endingAt(10, 60).endingAt(20, 70), 3));
+        rig.failOver();
+        rig.seal();
+        byte[] snapshot = Rig.snapshot(rig.machine);
+        PipelineState state = SnapshotReader.decode(ByteBuffer.wrap(snapshot), _ -> {});
+        PipelineView view = new PipelinesView(state, new Crews(state)).pipeline(Rig.ID);
+
+        assertThat(snapshot).startsWith(3).endsWith(3, 0, 50, 10, 60, 20, 70);
+        assertThat(LongStream.of(9, 10, 19, 20).map(view::keyId))
+                .containsExactly(50L, 60L, 60L, 70L);
+        assertThat(view.head()).isEqualTo(9);
+        assertThat(view.undecided()).isEqualTo(Map.of(2L, 4L));
+        assertThat(view.counts().lost()).isEqualTo(3);
+    }
+
+    @Test
+    void theEntryKeepsItsBytes() {
+        List<PipelineEntry> entries =
+                List.of(new PipelineEntry.Restored(Rig.ID, SAVED.endingAt(3, 60), 5));
+        byte[] bytes = {'p', 0, 0, 0, 0, 16, 7, 3, 1, 2, 3, 2, 0, 50, 3, 60, 5};
+        assertThat(PipelineRecords.encode(List.of(), entries)).isEqualTo(bytes);
+        assertThat(PipelineRecords.entries(ByteBuffer.wrap(bytes))).isEqualTo(entries);
+    }
+}
