@@ -33,6 +33,9 @@ public final class BackupRun implements AutoCloseable {
 
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
+    /** The label of objects during their restore. */
+    private static final String RESTORING = "hadron/restoring";
+
     private final Call call;
     private final Supplier<BackupStore> destination;
     private final BackupPlan plan;
@@ -190,6 +193,14 @@ public final class BackupRun implements AutoCloseable {
                             + String.join(", ", saved.selection())
                             + ", unlike the point before. A restore takes the newest point unless --at names another.");
         }
+        saved.documents().stream()
+                .filter(document -> document.yaml().contains(RESTORING))
+                .findFirst()
+                .ifPresent(document ->
+                        call.say(
+                                "warning: the restore of "
+                                        + document.ref()
+                                        + " is not finished. This point has only the records that are restored so far."));
         for (SavedStream stream : saved.streams()) {
             long lost = stream.partitions().stream().mapToLong(SavedPartition::lostOffsets).sum();
             // Workers trim their finished tasks all the time.
