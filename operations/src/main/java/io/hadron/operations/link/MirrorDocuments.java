@@ -104,18 +104,13 @@ final class MirrorDocuments {
         if (!local.containsKey(stream)) {
             spec.remove(List.of("replicas", "mirror"));
         }
-        boolean exists = spec.has("mirror");
+
         ObjectNode mirror =
                 spec.withObjectProperty("mirror")
                         .put("link", order.link())
                         .put("stream", name(stream));
-        if (order.groups() && (!exists || order.allowDataLoss())) {
+        if (order.groups()) {
             mirror.put("kafkaGroups", true);
-        } else if (order.groups() && !mirror.has("kafkaGroups")) {
-            notes.add(
-                    "Kafka's groups on "
-                            + name(stream)
-                            + " do not follow. --allow-data-loss lets them overwrite local offsets.");
         }
     }
 

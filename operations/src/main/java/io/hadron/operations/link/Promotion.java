@@ -48,6 +48,7 @@ public final class Promotion {
     private final SortedMap<String, String> following = new TreeMap<>();
 
     private final Map<String, List<GroupInfo>> groupsIn = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
     private PromotionRisks risks = new PromotionRisks(List.of());
 
     private Promotion(Call call, Order order) {
@@ -82,6 +83,7 @@ public final class Promotion {
                                         order.link(),
                                         List.copyOf(mirrors.keySet()),
                                         LinkCalls.Probe.SOURCE_AND_PROGRESS));
+        warnOfUnfollowedGroups();
         askSourceAgain();
         boolean safe = isSafe();
         if (!safe && !order.acceptLoss()) {
@@ -90,9 +92,7 @@ public final class Promotion {
                             new OperationFailure(
                                     FailureKind.CONFLICT,
                                     "nothing was promoted: records or progress may be missing",
-                                    "stop the producers and consumers at the source, then: hadron wait Stream/"
-                                            + firstUnsafe()
-                                            + " --for caught-up. If the source is gone, add --accept-loss"));
+                                    advice()));
         }
         if (order.dryRun()) {
             return Report.of(json(false));
@@ -148,14 +148,60 @@ public final class Promotion {
                 "list its mirrors with: hadron link status " + order.link());
     }
 
+    /** Such a group may be left out on purpose, so it does not prevent the promotion. */
+    private void warnOfUnfollowedGroups() {
+        if (risks.reachableSources().isEmpty()) {
+            return;
+        }
+        Map<String, ObjectNode> bySource = new HashMap<>();
+        mirrors.values()
+                .forEach(mirror -> bySource.put(mirror.at("/spec/mirror/stream").asText(), mirror));
+        try {
+            List<ObjectInfo> groups =
+                    LinkCalls.of(call.admin()).source(order.link()).stream()
+                            .filter(info -> info.ref().kind().equals("Group"))
+                            .toList();
+            for (ObjectNode group : ObjectJson.all(groups).toList()) {
+                String name = group.path("name").asText();
+                String stream =
+                        group.path("namespace").asText() + "/" + group.at("/spec/stream").asText();
+                ObjectNode mirror = bySource.get(stream);
+                if (mirror != null
+                        && !following.containsKey(mirror.path("namespace").asText() + "/" + name)) {
+                    warn(
+                            "The progress of the source's group "
+                                    + name
+                                    + " on "
+                                    + stream
+                                    + " is not copied: no group follows it.");
+                }
+            }
+        } catch (HadronException e) {
+            warn("The source's groups are unknown: " + e.getMessage());
+        }
+    }
+
+    private void warn(String text) {
+        warnings.add(text);
+        call.say(text);
+    }
+
     private void askSourceAgain() {
         try {
             risks.update(
                     LinkCalls.of(call.admin()).sourceEnds(order.link(), risks.reachableSources()));
         } catch (HadronException e) {
-            call.say("The source's ends are unknown: " + e.getMessage());
+            warn("The source's ends are unknown: " + e.getMessage());
             risks.update(Map.of());
         }
+    }
+
+    private String advice() {
+        return risks.reachableSources().isEmpty()
+                ? "mend the listed problems; if the source is gone, add --accept-loss"
+                : "stop the source's producers and consumers, mend the listed problems, then: hadron wait Stream/"
+                        + firstUnsafe()
+                        + " --for caught-up";
     }
 
     private boolean isSafe() {
@@ -203,6 +249,7 @@ public final class Promotion {
                 groups.add(group("kafka:*", stream).putNull("mayRepeat"));
             }
         });
+        warnings.forEach(json.putArray("warnings")::add);
         return json;
     }
 
@@ -229,11 +276,7 @@ public final class Promotion {
         try {
             return call.admin().groups(namespace);
         } catch (HadronException e) {
-            call.say(
-                    "The progress of the groups in "
-                            + namespace
-                            + " is unknown: "
-                            + e.getMessage());
+            warn("The progress of the groups in " + namespace + " is unknown: " + e.getMessage());
             return List.of();
         }
     }

@@ -74,11 +74,9 @@ class MirrorDocumentsTest {
                                 "retention: {time: 2d}, mirror: {link: eu, stream: shop/kept}"),
                         object("Stream", "ours", ""),
                         object("Stream", "third", "mirror: {link: asia, stream: shop/third}"));
-        assertThat(result.json())
-                .contains("time: 2d")
-                .doesNotContain("ours", "third", "kafkaGroups");
+        assertThat(result.json()).contains("time: 2d").doesNotContain("ours", "third");
         assertThat(String.join(" ", result.notes()))
-                .contains("shop/kept do not follow", "Skipped shop/ours", "Skipped shop/third");
+                .contains("Skipped shop/ours", "Skipped shop/third");
     }
 
     @Test

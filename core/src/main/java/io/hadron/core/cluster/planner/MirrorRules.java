@@ -113,18 +113,12 @@ public final class MirrorRules {
         }
         if (origin.equals(stream.copy().promotedFrom())) {
             return List.of(
-                    "the stream was promoted, so this document may be outdated: remove spec.mirror to keep the records");
+                    "the stream was promoted from this source, so spec.mirror may be outdated");
         }
         if (replaces(stream.spec().mirror(), origin)) {
             return List.of("an empty mirror of " + origin.source() + " takes its place");
         }
-        return stream.spec().mirror() instanceof MirrorSpec.Linked from
-                        && origin instanceof MirrorSpec.Linked to
-                        && to.kafkaGroups()
-                        && !from.kafkaGroups()
-                ? List.of(
-                        "the source's Kafka groups overwrite the offsets of local Kafka groups with their names")
-                : List.of();
+        return List.of();
     }
 
     private static Problem refusal(DesiredObject wish, String message, String advice) {
