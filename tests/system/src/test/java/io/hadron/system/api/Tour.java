@@ -9,6 +9,7 @@ import io.hadron.cli.CliRun;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.Transaction;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.operations.Json;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.node.HadronNode;
@@ -42,7 +43,7 @@ final class Tour implements AutoCloseable {
     /** Times, secrets and running numbers differ between two calls. */
     private static final Pattern FLEETING =
             Pattern.compile(
-                    "(?<=(Ms|\"id|\"version|\"timestamp)\":)-?\\d+|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|hadron_[\\w-]+|\\b\\d+-[0-9a-f]{10}\\b");
+                    "(?<=(Ms|\"id|\"version|\"timestamp)\":)-?\\d+|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|hadron_[\\w-]+|\\b\\d+-[0-9a-f]{10}\\b|(?<=lagSeconds\":)[\\d.]+");
 
     final ObjectNode schemas = Json.object();
     final List<String> differences = new ArrayList<>();
@@ -52,26 +53,49 @@ final class Tour implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final HadronNode node;
+    private final HadronNode source;
     private final String token;
     private final HadronClient client;
     private final Map<String, String> tickets = new HashMap<>();
     private final Map<String, Transaction> transactions = new HashMap<>();
 
     Tour(Path data) throws Exception {
-        Map<String, String> settings =
-                new HashMap<>(
-                        Map.of(
-                                "HADRON_NODE_DATA",
-                                data.toString(),
-                                "HADRON_SECURITY_MODE",
-                                "required"));
-        List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")
-                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
-        node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
+        node = start(data, "required");
+        source = start(data.resolveSibling("source"), "open");
+        fillSource();
         token = Files.readString(data.resolve("admin-token")).strip();
         client = HadronClient.builder(url()).token(token).connectTimeout(PATIENCE).connect();
         document = send(new Step(List.of("GET /openapi.json")));
         var _ = client.topics().respond("echo", _ -> Event.record("k", "49"));
+    }
+
+    private static HadronNode start(Path data, String mode) throws Exception {
+        Map<String, String> settings =
+                new HashMap<>(
+                        Map.of("HADRON_NODE_DATA", data.toString(), "HADRON_SECURITY_MODE", mode));
+        List.of("LISTEN", "ADMIN", "CONTROLLER", "PEER")
+                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
+        return HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
+    }
+
+    private void fillSource() {
+        try (HadronClient far =
+                HadronClient.builder("hadron://127.0.0.1:" + source.port())
+                        .connectTimeout(PATIENCE)
+                        .connect()) {
+            for (String namespace : List.of(SHOP, TWIN)) {
+                String documents =
+                        """
+                        {kind: Namespace, metadata: {name: %s}}
+                        ---
+                        {kind: Stream, metadata: {name: far}}
+                        ---
+                        {kind: Group, metadata: {name: far}, spec: {stream: far}}
+                        """
+                                .formatted(namespace);
+                far.admin().apply(ChangeSet.of("source", documents).withNamespace(namespace));
+            }
+        }
     }
 
     private String url() {
@@ -104,7 +128,10 @@ final class Tour implements AutoCloseable {
     }
 
     private Step in(String namespace, Step step) {
-        Step moved = step.with(SHOP, namespace).with("TICKET", tickets.getOrDefault(namespace, ""));
+        Step moved =
+                step.with(SHOP, namespace)
+                        .with("SOURCE", "127.0.0.1:" + source.port())
+                        .with("TICKET", tickets.getOrDefault(namespace, ""));
         return step.target().contains("TX")
                 ? moved.with("TX", transactions.computeIfAbsent(namespace, this::begin).id())
                 : moved;
@@ -241,7 +268,8 @@ final class Tour implements AutoCloseable {
 
     @Override
     public void close() {
-        try (node;
+        try (source;
+                node;
                 client;
                 http) {
             transactions.values().forEach(Transaction::close);

@@ -1,0 +1,205 @@
+package io.hadron.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.cli.CliRun;
+import io.hadron.server.certs.CertificateFolder;
+import io.hadron.server.config.ConfigLoader;
+import io.hadron.server.node.HadronNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of the guides on links, on two secured clusters. */
+@Tag("slow")
+@Timeout(900)
+class RegionGuidesTest {
+    private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
+
+    @TempDir Path home;
+    private final Map<String, HadronNode> nodes = new HashMap<>();
+    private final Map<String, Integer> ports = new HashMap<>();
+
+    @AfterEach
+    void stop() {
+        nodes.values().forEach(HadronNode::close);
+    }
+
+    @Test
+    void aRegionFailsOverAndComesBack() throws Exception {
+        start("eu");
+        start("us");
+        play(Files.readString(Path.of("../../docs/guide/links.md")));
+        repeatsChangeNothing();
+        String[] region =
+                Files.readString(Path.of("../../docs/guide/region.md"))
+                        .split("## The way back", -1);
+
+        nodes.remove("eu").close();
+        JsonNode refused = run(4, "us link promote eu").json();
+        assertThat(refused.at("/partitions/0/loss").asText()).startsWith("all from offset 3 on");
+        assertThat(refused.at("/groups/0/mayRepeat").asLong()).isOne();
+        assertThat(run(2, "us link promote eu --accept-loss").err())
+                .contains("MAY BE LOST", "up to 1", "--yes");
+        play(region[0]);
+        assertThat(run(0, "us cluster audit").out()).contains("at the ends 0:3");
+        assertThat(run(0, "us link promote eu").err()).contains("promoted earlier");
+        assertThat(run(4, "us apply mirrors.yaml").err()).contains("was promoted");
+
+        start("eu");
+        run(0, "eu pub shop/orders stray");
+        run(4, "us link mirror eu shop/* --groups");
+        play(region[1]);
+        assertThat(home.resolve("uncopied.ndjson")).content().contains("stray").hasLineCount(1);
+        assertThat(run(4, "eu link mirror us shop/* --allow-data-loss --yes").err())
+                .contains("only a mirror");
+        assertThat(run(0, "us peek shop/orders --from first").out())
+                .contains("third")
+                .doesNotContain("stray");
+        localReadersGetTheSourcesPartitions();
+    }
+
+    private void localReadersGetTheSourcesPartitions() throws IOException {
+        Files.writeString(
+                home.resolve("source.yaml"),
+                """
+                {kind: Stream, metadata: {name: prices}, spec: {partitions: 3, retention: {compact: true}}}
+                ---
+                {kind: Group, metadata: {name: forgotten}, spec: {stream: prices}}
+                """);
+        Files.writeString(
+                home.resolve("readers.yaml"),
+                """
+                {kind: Stream, metadata: {name: prices}, spec: {mirror: {link: eu}, retention: {compact: true}}}
+                ---
+                {kind: Group, metadata: {name: local}, spec: {stream: prices, ordering: key}}
+                ---
+                {kind: Pipeline, metadata: {name: local}, spec: {input: prices, stages: [{name: s}]}}
+                """);
+        run(0, "eu apply source.yaml -n shop");
+        assertThat(
+                        run(0, "eu pub shop/prices --key sku-7 cheap")
+                                .json()
+                                .findValue("partition")
+                                .asInt())
+                .isPositive();
+        run(0, "us apply readers.yaml -n shop");
+        run(0, "us wait Stream/shop/prices --for caught-up");
+        run(0, "us wait Group/shop/local Pipeline/shop/local");
+        assertThat(run(0, "us group next shop/local --ack").out()).contains("cheap");
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() ->
+                        assertThat(run(0, "us pipeline instances shop/local").out())
+                                .contains("sku-7"));
+        assertThat(run(0, "us link promote eu shop/prices").err()).contains("group forgotten");
+        run(0, "us pub shop/prices --key sku-7 dear");
+        run(4, "us pub shop/orders refused");
+    }
+
+    private void repeatsChangeNothing() throws IOException {
+        run(0, "us get Link/eu Stream/shop/orders Group/shop/billing -o yaml > all.yaml");
+        assertThat(run(0, "us apply all.yaml").json().at("/summary/none").asInt()).isEqualTo(3);
+        run(0, "us link mirror eu shop/* --groups --dry-run -o yaml > again.yaml");
+        assertThat(run(0, "us apply again.yaml").json().at("/summary/none").asInt()).isEqualTo(2);
+        assertThat(run(0, "us get streams -o table").out())
+                .contains("1 partitions", "mirrors shop/orders of eu");
+        run(0, "us describe Link/eu");
+        run(4, "us delete Link/eu");
+        run(3, "us link promote absent");
+        run(3, "us link promote eu shop/absent");
+    }
+
+    private void play(String page) throws IOException {
+        String printed = "";
+        for (MatchResult block : BLOCK.matcher(page).results().toList()) {
+            String text = block.group(2);
+            switch (block.group(1)) {
+                case "yaml" ->
+                        Files.writeString(
+                                home.resolve(text.substring(2, text.indexOf('\n'))),
+                                text.replace("eu.example.org:7400", address("eu"))
+                                        .replace("us.example.org:7400", address("us")));
+                case "sh" -> {
+                    for (String line : text.lines().toList()) {
+                        printed =
+                                run(0, line.replace("hadron --context ", "").replace("'", ""))
+                                        .out();
+                    }
+                }
+                default -> assertThat(printed).isEqualTo(text);
+            }
+        }
+    }
+
+    /** The line begins with the cluster's name. */
+    private CliRun run(int code, String line) throws IOException {
+        String cluster = line.substring(0, 2);
+        String[] parts = line.substring(3).split(" > ", -1);
+        String command = parts[0] + (line.contains("--timeout") ? "" : " --timeout 60s");
+        String[] words =
+                Stream.of(command.split(" ", -1))
+                        .map(word ->
+                                word.matches(".*\\.yaml|links/.*")
+                                        ? home.resolve(word).toString()
+                                        : word)
+                        .toArray(String[]::new);
+        CliRun run =
+                CliRun.at("hadron+tls://" + address(cluster))
+                        .variable("HADRON_TOKEN", Files.readString(adminToken(cluster)).strip())
+                        .variable(
+                                "HADRON_CA",
+                                home.resolve("links/" + cluster + "/ca.pem").toString())
+                        .run(words);
+        assertThat(run.code()).as("%s%n%s%s", line, run.out(), run.err()).isEqualTo(code);
+        if (parts.length > 1) {
+            Files.writeString(home.resolve(parts[1]), run.out());
+        }
+        return run;
+    }
+
+    private void start(String cluster) throws Exception {
+        CertificateFolder certs = new CertificateFolder(home.resolve(cluster + "-certs"));
+        if (!ports.containsKey(cluster)) {
+            certs.create(List.of("127.0.0.1"), List.of());
+            Files.copy(
+                    certs.authority(),
+                    Files.createDirectories(home.resolve("links/" + cluster)).resolve("ca.pem"));
+        }
+        Map<String, String> settings = new HashMap<>();
+        List.of("ADMIN", "CONTROLLER", "PEER")
+                .forEach(port -> settings.put("HADRON_" + port + "_PORT", "0"));
+        settings.put("HADRON_LISTEN_PORT", ports.getOrDefault(cluster, 0).toString());
+        settings.put("HADRON_NODE_DATA", home.resolve(cluster).toString());
+        settings.put("HADRON_SECURITY_MODE", "required");
+        settings.put(
+                "HADRON_LISTEN_TLS_CERTIFICATE", certs.nodeCertificate("127.0.0.1").toString());
+        settings.put("HADRON_LISTEN_TLS_KEY", certs.nodeKey("127.0.0.1").toString());
+        settings.put("HADRON_LINKS_DIRECTORY", home.resolve("links").toString());
+        HadronNode node = HadronNode.start(ConfigLoader.fromEnvironment(settings), "test");
+        nodes.put(cluster, node);
+        ports.put(cluster, node.port());
+        await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(adminToken(cluster)));
+    }
+
+    private Path adminToken(String cluster) {
+        return home.resolve(cluster).resolve("admin-token");
+    }
+
+    private String address(String cluster) {
+        return "127.0.0.1:" + ports.get(cluster);
+    }
+}
