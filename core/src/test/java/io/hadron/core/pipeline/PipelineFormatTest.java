@@ -90,6 +90,7 @@ class PipelineFormatTest {
                                 .filter(kind ->
                                         kind != PipelineEntry.Upgraded.class
                                                 && kind != PipelineEntry.Forgotten.class
+                                                && kind != PipelineEntry.Restored.class
                                                 && kind != PipelineEntry.Unmatched.class)
                                 .toList());
         assertThat(PipelineRecords.entries(bytes("70000000000d01020e07030f0704")))
