@@ -2,13 +2,20 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.consumer.ConsumerInput;
 import io.hadron.core.consumer.GroupSettings;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.model.Backoff;
+import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.history.History;
@@ -20,9 +27,11 @@ import io.hadron.proto.wire.SettleResponse;
 import io.hadron.proto.wire.Settlement;
 import io.hadron.proto.wire.Verdict;
 import io.hadron.storage.memory.MemoryDisk;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +118,49 @@ class ConsumerFailoverTest {
         Thread thread = new Thread(producer);
         thread.start();
         return thread;
+    }
+
+    @Test
+    void progressIsReportedOnlyWhenItIsCommitted() throws InterruptedException {
+        try (ReplicaCluster cluster = cluster()) {
+            ReplicaNode.Life leader = cluster.serving();
+            cluster.until(
+                    "the group is defined",
+                    () ->
+                            leader.ask(() ->
+                                    leader.consumers.isLeading()
+                                            && leader.consumers.machine().progress(GROUP) != null));
+            var group =
+                    new SchemaObject.GroupInfo(
+                            new ObjectMeta(GROUP, 1, Labels.NONE, null, 0, 0),
+                            QualifiedName.parse("n/g"),
+                            new ObjectId(1),
+                            GroupSpec.of(new ObjectName("s")));
+            CompletableFuture<List<Long>> headAndUncommitted = new CompletableFuture<>();
+            leader.ask(() -> {
+                ConsumerController consumers = leader.consumers;
+                long endWithSeek = consumers.log().endOffset() + 1;
+                consumers.leader().step(new ConsumerInput.Seek(GROUP, 1));
+                new ProgressReader(consumers.partition(), consumers, _ -> true)
+                        .read(
+                                List.of(group),
+                                Reply.of(
+                                        page ->
+                                                headAndUncommitted.complete(
+                                                        List.of(
+                                                                page.getEntries(0).getHead(),
+                                                                endWithSeek
+                                                                        - consumers
+                                                                                .log()
+                                                                                .committedEnd())),
+                                        failure ->
+                                                headAndUncommitted.completeExceptionally(
+                                                        new AssertionError(failure))));
+                return true;
+            });
+            cluster.until("the progress is read", headAndUncommitted::isDone);
+            assertThat(headAndUncommitted.join()).containsExactly(1L, 0L);
+        }
     }
 
     @Test

@@ -1,0 +1,192 @@
+package io.hadron.links;
+
+import static io.hadron.links.ProgressSteps.awaitProblem;
+import static io.hadron.links.ProgressSteps.progress;
+import static io.hadron.links.ProgressSteps.promote;
+import static io.hadron.links.ProgressSteps.restore;
+import static io.hadron.links.ProgressSteps.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hadron.client.Consumer;
+import io.hadron.client.HadronException;
+import io.hadron.client.StageOutcome;
+import io.hadron.client.StageWorker;
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.progress.ProgressCalls;
+import io.hadron.client.internal.progress.ProgressRow;
+import io.hadron.proto.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FollowingGroupsTest {
+    private final Site east = Site.east();
+    private final Site west = Site.west();
+
+    private static Consumer join(Site site, String name) {
+        return site.client().subscription(name).group(name).open();
+    }
+
+    private static void refused(ErrorCode code, Runnable call) {
+        assertThatThrownBy(call::run)
+                .isInstanceOfSatisfying(
+                        HadronException.class, e -> assertThat(e.code()).isEqualTo(code));
+    }
+
+    @Test
+    void aPromotedGroupGetsOnlyTheUnfinishedMessages() {
+        east.apply("Stream", "bills", "");
+        east.apply("Group", "bills", "stream: bills");
+        east.publish("bills", "a", "b", "c", "d");
+        west.mirror(east, "bills");
+        west.apply("Group", "bills", "stream: bills, mirror: true");
+        west.awaitCaughtUp("bills");
+        refused(
+                ErrorCode.READ_ONLY_MIRROR,
+                () -> {
+                    try (Consumer early = join(west, "bills")) {
+                        early.poll(Site.PATIENCE);
+                    }
+                });
+        refused(ErrorCode.READ_ONLY_MIRROR, () -> west.admin().seek("bills", StartAt.latest()));
+        List<ProgressRow> old = rows(east, "bills");
+        refused(
+                ErrorCode.IMPORT_REFUSED,
+                () -> ProgressCalls.of(west.admin()).install("bills", old));
+
+        try (Consumer source = join(east, "bills")) {
+            source.poll(Site.PATIENCE).ackAndWait();
+            source.poll(Site.PATIENCE);
+            source.poll(Site.PATIENCE).ackAndWait();
+            promote(west, "bills");
+        }
+
+        refused(
+                ErrorCode.IMPORT_REFUSED,
+                () -> ProgressCalls.of(west.admin()).install("bills", old));
+        west.publish("bills", "e");
+        try (Consumer heir = join(west, "bills")) {
+            assertThat(
+                            Stream.generate(() -> heir.poll(Site.PATIENCE))
+                                    .limit(3)
+                                    .map(each -> each.valueText() + each.attempt()))
+                    .containsExactly("b1", "d1", "e1");
+        }
+    }
+
+    @Test
+    void aGroupFollowsSeeksNewPartitionsAndANewGroupOfItsName() {
+        east.apply("Stream", "moves", "");
+        east.publish("moves", "a", "b");
+        west.mirror(east, "moves");
+        west.awaitCaughtUp("moves");
+        west.apply("Group", "moves", "stream: moves, mirror: true, start: latest");
+        assertThat(awaitProblem(west, "moves", "no such group"))
+                .contains("the group moves is not copied");
+        assertThat(progress(west, "moves")).containsExactly("moves/0@0[]");
+
+        east.apply("Group", "moves", "stream: moves, start: latest");
+        west.awaitCaughtUp("moves");
+        assertThat(progress(west, "moves")).containsExactly("moves/0@3[]");
+
+        east.admin().seek("moves", StartAt.offset(2));
+        east.apply("Stream", "moves", "partitions: 2");
+        west.awaitCaughtUp("moves");
+        assertThat(progress(west, "moves")).containsExactly("moves/0@2[]", "moves/1@0[]");
+
+        east.admin().delete(List.of(new ObjectRef("Group", "default", "moves")), true, false);
+        assertThat(awaitProblem(west, "moves", "no such group")).contains(" s old");
+        assertThat(progress(west, "moves")).contains("moves/0@2[]");
+        east.apply("Group", "moves", "stream: moves");
+        // No probe asks for this round.
+        Site.until(() -> progress(west, "moves").contains("moves/0@0[]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredPipelineRepeatsOpenInstancesWithTheirKeys(boolean compacted)
+            throws InterruptedException {
+        String name = "flow-" + compacted;
+        east.apply("Stream", name, "retention: {compact: " + compacted + "}");
+        east.apply("Pipeline", name, "input: " + name + ", stages: [{name: work}]");
+        east.publish(name, "lost", "done", "open", "done too", "open too");
+        Map<String, String> before = new ConcurrentHashMap<>();
+        try (StageWorker _ = work(east, name, before)) {
+            Site.until(() ->
+                    before.size() == 5
+                            && progress(east, name)
+                                    .equals(List.of(name + "/0@6[1, 2, 3, 4, 5, 6]")));
+        }
+        east.admin().trim(name, 0, 2);
+
+        assertThat(restore(east, west, name))
+                .contains("has lost 1 of its open instances", "events: 0/1");
+
+        west.publish(name, "new");
+        Map<String, String> after = new ConcurrentHashMap<>();
+        try (StageWorker _ = work(west, name, after)) {
+            Site.until(() -> after.size() >= 3);
+        }
+        assertThat(after)
+                .containsOnlyKeys("open", "open too", "new")
+                .containsEntry("open", before.get("open"));
+        assertThat(after.get("new")).doesNotStartWith(before.get("open").replace("0/3/work", ""));
+    }
+
+    private static StageWorker work(Site site, String pipeline, Map<String, String> keys) {
+        return site.client()
+                .stage(pipeline, "work")
+                .handle(task -> {
+                    keys.put(task.root().valueText(), task.idempotencyKey());
+                    return task.root().valueText().startsWith("done")
+                            ? StageOutcome.done()
+                            : StageOutcome.reject("not yet");
+                });
+    }
+
+    @Test
+    void malformedProgressIsRefusedAndOffsetsWithoutAListenerAreNamed() {
+        west.apply("Stream", "odd", "mirror: {restore: test}");
+        west.apply("Group", "odd", "stream: odd, mirror: true");
+        ProgressCalls calls = ProgressCalls.of(west.admin());
+        for (long[] bounds : new long[][] {{1}, {3, 2}, {2, 2}, {-1, 2}, {1, 6}}) {
+            refused(
+                    ErrorCode.INVALID_REQUEST,
+                    () ->
+                            calls.install(
+                                    "odd",
+                                    List.of(
+                                            ProgressRow.of(
+                                                    0,
+                                                    ProgressRow.Owner.GROUP,
+                                                    "odd",
+                                                    5,
+                                                    bounds,
+                                                    ""))));
+        }
+        refused(
+                ErrorCode.INVALID_REQUEST,
+                () -> calls.install("odd", List.of(row(ProgressRow.Owner.PIPELINE))));
+
+        assertThat(
+                        calls.install(
+                                "odd",
+                                List.of(
+                                        row(ProgressRow.Owner.GROUP),
+                                        row(ProgressRow.Owner.KAFKA_GROUP))))
+                .singleElement()
+                .asString()
+                .contains("kafka:odd", "kafka.enabled");
+        assertThat(progress(west, "odd")).containsExactly("odd/0@0[]");
+    }
+
+    private static ProgressRow row(ProgressRow.Owner owner) {
+        return ProgressRow.of(0, owner, "odd", 5, new long[0], "");
+    }
+}
