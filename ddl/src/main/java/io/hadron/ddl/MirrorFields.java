@@ -108,10 +108,12 @@ final class MirrorFields {
     static Map<String, Object> write(LinkSpec spec) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("url", spec.url());
-        if (spec.credentials() instanceof String folder) {
+        String folder = spec.credentials();
+        if (folder != null) {
             fields.put("credentials", folder);
         }
-        if (spec.rate() instanceof DataSize rate) {
+        DataSize rate = spec.rate();
+        if (rate != null) {
             fields.put("rate", rate.toString());
         }
         return fields;

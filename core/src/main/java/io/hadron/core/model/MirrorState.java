@@ -88,7 +88,7 @@ public record MirrorState(
     private MirrorState nextEpoch(@Nullable Pin kept, Predicate<Reason> lifted) {
         SortedMap<Integer, Part> next = new TreeMap<>(parts);
         next.replaceAll((_, part) ->
-                part.stop() instanceof Stop stop && lifted.test(stop.reason())
+                part.stop() != null && lifted.test(part.stop().reason())
                         ? part.withStop(null)
                         : part);
         return new MirrorState(epoch + 1, kept, "", next, null);

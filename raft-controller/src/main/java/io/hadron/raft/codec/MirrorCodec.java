@@ -31,10 +31,12 @@ final class MirrorCodec {
 
     static CrcLinkSpec encode(LinkSpec spec) {
         CrcLinkSpec.Builder out = CrcLinkSpec.newBuilder().setUrl(spec.url());
-        if (spec.credentials() instanceof String folder) {
+        String folder = spec.credentials();
+        if (folder != null) {
             out.setCredentials(folder);
         }
-        if (spec.rate() instanceof DataSize rate) {
+        DataSize rate = spec.rate();
+        if (rate != null) {
             out.setRateBytes(rate.bytes());
         }
         return out.build();
@@ -74,10 +76,12 @@ final class MirrorCodec {
     static CrcMirrorState encode(MirrorState state) {
         CrcMirrorState.Builder out =
                 CrcMirrorState.newBuilder().setEpoch(state.epoch()).setObstacle(state.obstacle());
-        if (state.pin() instanceof MirrorState.Pin pin) {
+        MirrorState.Pin pin = state.pin();
+        if (pin != null) {
             out.setPin(encode(pin));
         }
-        if (state.promotedFrom() instanceof MirrorSpec origin) {
+        MirrorSpec origin = state.promotedFrom();
+        if (origin != null) {
             out.setPromotedFrom(encode(origin));
         }
         state.parts()
@@ -90,7 +94,8 @@ final class MirrorCodec {
                 CrcMirrorPart.newBuilder()
                         .setLostOffsets(part.lostOffsets())
                         .setHeldAtMs(part.heldAtMs());
-        return part.stop() instanceof MirrorState.Stop stop ? out.setStop(encode(stop)) : out;
+        MirrorState.Stop stop = part.stop();
+        return stop != null ? out.setStop(encode(stop)) : out;
     }
 
     static MirrorState decode(CrcMirrorState state) {

@@ -66,7 +66,8 @@ final class SpecCodec {
         if (within != null) {
             out.setCompaction(out.getCompaction().toBuilder().setWithinMs(within.toMillis()));
         }
-        if (wish.mirror() instanceof MirrorSpec origin) {
+        MirrorSpec origin = wish.mirror();
+        if (origin != null) {
             out.setMirror(MirrorCodec.encode(origin));
         }
         Dedupe dedupe = wish.dedupe();

@@ -319,16 +319,13 @@ final class SchemaAnswers {
 
     private static ObjectInfo info(SchemaObject object) {
         Managed managed = object.meta().managed();
+        JsonText facts = object instanceof SchemaObject.StreamInfo stream ? facts(stream) : null;
         return ObjectInfo.newBuilder()
                 .setRef(SchemaWire.ref(object.ref()))
                 .setId(BuiltInRoles.contains(object.ref()) ? 0 : object.id().value())
                 .setRevision(object.meta().revision())
                 .setYaml(DdlRenderer.yaml(object))
-                .setJson(
-                        object instanceof SchemaObject.StreamInfo stream
-                                        && facts(stream) instanceof JsonText json
-                                ? json.toString()
-                                : times(object))
+                .setJson(facts == null ? times(object) : facts.toString())
                 .setBranch(managed == null ? "" : managed.branch())
                 .setBranchRevision(managed == null ? 0 : managed.revision())
                 .build();

@@ -68,8 +68,9 @@ public final class HeapNeed {
         List<MirrorCommand.Note> notes = new ArrayList<>(report.notes());
         List<MirrorCommand.Pinned> growing = new ArrayList<>();
         for (MirrorCommand.Note note : notes) {
+            StreamInfo stream = view.stream(note.stream());
             if (note instanceof MirrorCommand.Pinned source
-                    && view.stream(note.stream()) instanceof StreamInfo stream
+                    && stream != null
                     && source.partitions() > stream.spec().partitions()) {
                 growing.add(source);
             }

@@ -55,7 +55,8 @@ final class MirrorRelations {
                                 .targets(change.ref().qualified())
                                 .forEach(stream -> checkOutput(change, "stages", stream));
                 case Target.WorkTarget work -> {
-                    if (work.spec().output() instanceof String output) {
+                    String output = work.spec().output();
+                    if (output != null) {
                         checkOutput(
                                 change,
                                 "output",
@@ -137,9 +138,8 @@ final class MirrorRelations {
                     stream + " is no mirror, so the group has nothing to follow",
                     "remove mirror: true; a promotion has removed it in the cluster");
         }
-        if (!spec.mirror()
-                && spec.deadLetter() instanceof ObjectName letters
-                && origin(group.sibling(letters)) != null) {
+        ObjectName letters = spec.deadLetter();
+        if (!spec.mirror() && letters != null && origin(group.sibling(letters)) != null) {
             refuseWriting(change, "deadLetter", group.sibling(letters));
         }
     }

@@ -79,8 +79,8 @@ public final class MirrorRules {
         if (areUsedBy(wish)) {
             return Optional.empty();
         }
-        if (now instanceof StreamInfo stream
-                && stream.spec().mirror() instanceof MirrorSpec origin) {
+        if (now instanceof StreamInfo stream && stream.spec().mirror() != null) {
+            MirrorSpec origin = stream.spec().mirror();
             return Optional.of(
                     refusal(
                             wish,
@@ -106,9 +106,9 @@ public final class MirrorRules {
 
     /** The losses that the field adds to a change or a replacement. */
     static List<String> losses(SchemaObject now, Target target) {
-        if (!(now instanceof StreamInfo stream
-                && target instanceof Target.StreamTarget next
-                && next.spec().mirror() instanceof MirrorSpec origin)) {
+        MirrorSpec origin =
+                target instanceof Target.StreamTarget next ? next.spec().mirror() : null;
+        if (origin == null || !(now instanceof StreamInfo stream)) {
             return List.of();
         }
         if (origin.equals(stream.copy().promotedFrom())) {

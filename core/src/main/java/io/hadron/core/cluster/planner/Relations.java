@@ -138,7 +138,8 @@ final class Relations {
     }
 
     private boolean followsAnew(GroupInfo group) {
-        return planned.get(group.ref()) instanceof PlannedChange change && change.followsAnew();
+        PlannedChange change = planned.get(group.ref());
+        return change != null && change.followsAnew();
     }
 
     private void checkStream(PlannedChange group, ObjectName name, String field) {

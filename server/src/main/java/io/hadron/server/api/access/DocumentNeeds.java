@@ -3,7 +3,6 @@ package io.hadron.server.api.access;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.GroupSpec;
-import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
@@ -57,9 +56,9 @@ final class DocumentNeeds {
      */
     static boolean choosesSource(MetadataView view, DesiredObject document) {
         return document instanceof DesiredObject.DesiredStream wish
-                && wish.wish().mirror() instanceof MirrorSpec origin
-                && !(view.stream(wish.name()) instanceof SchemaObject.StreamInfo now
-                        && origin.equals(now.spec().mirror()));
+                && wish.wish().mirror() != null
+                && !(view.object(wish.ref()) instanceof SchemaObject.StreamInfo now
+                        && wish.wish().mirror().equals(now.spec().mirror()));
     }
 
     /** The further needs if the object exists. */

@@ -99,7 +99,8 @@ class RegionGuidesTest {
                 .isPositive();
         run(0, "us apply readers.yaml -n shop");
         run(0, "us wait Stream/shop/prices --for caught-up");
-        run(0, "us wait Group/shop/local Pipeline/shop/local");
+        run(0, "us wait Group/shop/local");
+        run(0, "us wait Pipeline/shop/local");
         assertThat(run(0, "us group next shop/local --ack").out()).contains("cheap");
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() ->
