@@ -55,6 +55,9 @@ final class DocumentNeeds {
      * token may read more than the author may.
      */
     static boolean choosesSource(MetadataView view, DesiredObject document) {
+        if (document instanceof DesiredObject.DesiredWork work) {
+            return work.spec().restore() != null;
+        }
         return document instanceof DesiredObject.DesiredStream wish
                 && wish.wish().mirror() != null
                 && !(view.object(wish.ref()) instanceof SchemaObject.StreamInfo now
