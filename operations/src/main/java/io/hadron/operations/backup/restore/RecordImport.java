@@ -3,6 +3,7 @@ package io.hadron.operations.backup.restore;
 import io.hadron.client.HadronClient;
 import io.hadron.client.internal.ClientRuntime;
 import io.hadron.client.internal.copy.Importer;
+import io.hadron.client.internal.copy.SourceStream;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.operations.backup.format.PointReader;
@@ -57,6 +58,8 @@ final class RecordImport {
         this.done = done;
         var copies = ClientRuntime.copies(client);
         for (Mirror mirror : mirrors) {
+            // The client may remember a deleted stream of this name.
+            await(new Sent(copies.stream(mirror.name()).thenApply(SourceStream::id), 0, _ -> {}));
             SavedStream saved = mirror.saved();
             for (int index = 0; saved != null && index < saved.partitions().size(); index++) {
                 partitions.put(
@@ -70,6 +73,7 @@ final class RecordImport {
     }
 
     void run(PointReader point) {
+        drain();
         for (Partition partition : partitions.values()) {
             await(
                     new Sent(
