@@ -130,8 +130,10 @@ public final class Restore {
                             status.step("Restoring records", records.bytes()))
                     .run(records);
             status.step("Restoring progress");
-            each(mirrors, this::trim);
+
             each(mirrors, mirror -> readers.install(mirror).forEach(this::warn));
+            // Before the progress, groups would count the trimmed offsets as lost.
+            each(mirrors, this::trim);
             each(staged, readers::pause);
             status.step("Making the streams writable");
             PromoteCalls.of(call.admin()).promote(mirrors.stream().map(Mirror::id).toList());

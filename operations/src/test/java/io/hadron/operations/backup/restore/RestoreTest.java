@@ -23,8 +23,10 @@ import io.hadron.operations.RenderedYaml;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
+import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.MemoryStore;
 import io.hadron.operations.backup.format.PointReader;
+import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.operations.backup.format.SavedPoint;
@@ -312,6 +314,37 @@ class RestoreTest {
         Restore.run(call, store, only(ORDERS));
         assertThat(call.said())
                 .anyMatch(line -> line.contains("Stream/shop/dead exists and stays"));
+    }
+
+    @Test
+    void aSavedMirrorBecomesAnOrdinaryStream() {
+        MemoryStore mirrored = new MemoryStore();
+        SavedPartition expired = new SavedPartition(3_000_000_000L, 3_000_000_000L, 0, "", 0, 0);
+        try (PointWriter writer = new PointWriter(mirrored, "other", 1, null)) {
+            writer.commit(
+                    Instant.EPOCH,
+                    new Contents(
+                            List.of(),
+                            List.of(
+                                    new SavedDocument(
+                                            Draft.stream(ORDERS),
+                                            "spec: {mirror: {link: eu}}",
+                                            false),
+                                    new SavedDocument(
+                                            new ObjectRef("Group", "shop", "billing"),
+                                            "spec: {stream: orders, mirror: true}",
+                                            false)),
+                            List.of(new SavedStream(ORDERS, 1, 2048, List.of(expired, expired))),
+                            List.of()));
+        }
+        Restore.run(call, mirrored, ALL);
+
+        assertThat(call.said()).anyMatch(line -> line.contains("was a mirror"));
+        assertThat(admin.get("Stream", "shop", "orders").getFirst().yaml())
+                .contains("2KiB")
+                .doesNotContain("mirror");
+        assertThat(HADRON.publish(ORDERS, Event.record("k", "new").partition(1)).offset())
+                .isGreaterThanOrEqualTo(expired.end());
     }
 
     @Test
