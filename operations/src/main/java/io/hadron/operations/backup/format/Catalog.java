@@ -224,7 +224,7 @@ public final class Catalog {
                 .toList();
     }
 
-    public static void refuse(BadFile file) {
+    static void refuse(BadFile file) {
         throw file;
     }
 }

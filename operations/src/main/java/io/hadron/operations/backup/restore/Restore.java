@@ -52,8 +52,10 @@ public final class Restore {
         try (StatusLines status = new StatusLines(call::say, "Reading the manifests")) {
             Catalog catalog = Catalog.read(store);
             ChainCheck chain = PointChoice.choose(catalog, options.at(), call::say);
-            chain.badFiles().forEach(Catalog::refuse);
-            catalog.foreign().forEach(Catalog::refuse);
+            List<BadFile> bad = chain.badFiles().isEmpty() ? catalog.foreign() : chain.badFiles();
+            if (!bad.isEmpty()) {
+                throw bad.getFirst().failure();
+            }
             SavedPoint point = catalog.open(chain.manifests().getLast());
             Readers.check(point);
             return new Restore(call, status, options, point).run(catalog, chain.manifests());
