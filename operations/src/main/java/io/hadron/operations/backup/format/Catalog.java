@@ -200,7 +200,7 @@ public final class Catalog {
 
     private void remove(String prefix, String mark) {
         List<String> files = files(prefix);
-        try (ReadAhead calls = new ReadAhead(Catalog::refuse)) {
+        try (ReadAhead calls = new ReadAhead()) {
             for (String file : files) {
                 if (!file.equals(mark)) {
                     calls.add(
@@ -222,9 +222,5 @@ public final class Catalog {
         return sizes.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
                 .filter(file -> FileName.parse(file) != null)
                 .toList();
-    }
-
-    static void refuse(BadFile file) {
-        throw file;
     }
 }

@@ -79,8 +79,8 @@ public final class PointReader {
                         new Need(stream.partitions().get(index)));
             }
         }
-        try (ReadAhead indexes = new ReadAhead(Catalog::refuse);
-                ReadAhead pieces = new ReadAhead(Catalog::refuse)) {
+        try (ReadAhead indexes = new ReadAhead();
+                ReadAhead pieces = new ReadAhead()) {
             for (Manifest manifest : chain.reversed()) {
                 for (Pack pack : manifest.packs().reversed()) {
                     indexes.add(
@@ -187,8 +187,8 @@ public final class PointReader {
      * @param skipped gets the bytes of the pieces below those offsets
      */
     public void read(ToLongFunction<PartitionKey> from, Sink sink, LongConsumer skipped) {
-        try (ReadAhead indexes = new ReadAhead(Catalog::refuse);
-                ReadAhead pieces = new ReadAhead(Catalog::refuse)) {
+        try (ReadAhead indexes = new ReadAhead();
+                ReadAhead pieces = new ReadAhead()) {
             for (Step step : steps) {
                 indexes.add(
                         PackReader.weight(step.pack()),

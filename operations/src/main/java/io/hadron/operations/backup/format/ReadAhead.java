@@ -23,6 +23,13 @@ final class ReadAhead implements AutoCloseable {
     private final Consumer<BadFile> onBadFile;
     private long bytes;
 
+    /** Stops at the first bad file. */
+    ReadAhead() {
+        this(file -> {
+            throw file;
+        });
+    }
+
     ReadAhead(Consumer<BadFile> onBadFile) {
         this.onBadFile = onBadFile;
     }

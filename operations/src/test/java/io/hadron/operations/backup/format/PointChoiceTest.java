@@ -18,7 +18,9 @@ class PointChoiceTest {
 
     private long choose(@Nullable Instant at) {
         ChainCheck check = PointChoice.choose(Catalog.read(store), at, said::add);
-        check.badFiles().forEach(Catalog::refuse);
+        if (!check.badFiles().isEmpty()) {
+            throw check.badFiles().getFirst();
+        }
         return check.manifests().getLast().point();
     }
 
