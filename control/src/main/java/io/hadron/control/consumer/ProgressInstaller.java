@@ -13,6 +13,8 @@ import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.PipelineInput;
 import io.hadron.core.pipeline.PipelineProgress;
@@ -22,7 +24,6 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.KafkaCopiedOffset;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressInstalled;
-import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,11 +71,22 @@ public record ProgressInstaller(
     /** Replaces the progress of a following group, and answers after the commit. */
     public void group(ProgressEntry entry, Reply<ProgressInstalled> reply) {
         GroupProgress progress = parse(entry, () -> ProgressWire.group(entry), reply);
-        ConsumerController leader = progress == null ? null : leader(entry, reply);
-        if (progress == null || leader == null) {
+        QualifiedName name =
+                progress == null
+                        ? null
+                        : parse(
+                                entry,
+                                () ->
+                                        partition
+                                                .place()
+                                                .name()
+                                                .sibling(new ObjectName(entry.getName())),
+                                reply);
+        ConsumerController leader = name == null ? null : leader(entry, reply);
+        if (progress == null || name == null || leader == null) {
             return;
         }
-        SchemaObject.GroupInfo group = named(view().groupsOf(partition.place().stream()), entry);
+        SchemaObject.GroupInfo group = view().group(name);
         GroupReport report = group == null ? null : leader.machine().report(group.id());
         if (group == null || report == null) {
             reply.fail(ProgressReader.starting(partition, entry.getName()));
@@ -145,7 +157,11 @@ public record ProgressInstaller(
         if (leader == null) {
             return;
         }
-        SchemaObject pipeline = named(PipelineTerm.defined(partition), entry);
+        SchemaObject pipeline =
+                PipelineTerm.defined(partition).stream()
+                        .filter(each -> each.name().name().value().equals(entry.getName()))
+                        .findFirst()
+                        .orElse(null);
         PipelineTerm term = leader.pipelines();
         PipelineView known =
                 term == null || pipeline == null ? null : term.view().pipeline(pipeline.id());
@@ -222,14 +238,6 @@ public record ProgressInstaller(
 
     private MetadataView view() {
         return partition.post().metadata();
-    }
-
-    private static <T extends SchemaObject> @Nullable T named(
-            Collection<T> owners, ProgressEntry entry) {
-        return owners.stream()
-                .filter(owner -> owner.ref().name().equals(entry.getName()))
-                .findFirst()
-                .orElse(null);
     }
 
     private static <T> @Nullable T parse(ProgressEntry entry, Supplier<T> parser, Reply<?> reply) {

@@ -8,6 +8,8 @@ import static io.hadron.links.ProgressSteps.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.Event;
+import io.hadron.client.Publisher;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.PartitionOffsets;
@@ -243,10 +245,14 @@ class KafkaProgressTest {
     void threeNodesFollowManyGroupsAndKeepThemOverARestart() throws Exception {
         try (Site three = new Site(3, "kafka.enabled=true", "kafka.port=0")) {
             east.apply("Stream", "many", "partitions: 100");
-            east.publish("many", "a", "b", "c");
+            try (Publisher publisher = east.client().publisher("many")) {
+                IntStream.range(0, 100)
+                        .forEach(index ->
+                                publisher.publish(Event.record("k", "v").partition(index)));
+            }
             east.admin().apply(groups("start: latest"));
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-            IntStream.range(0, 100).forEach(index -> offsets.putAll(at("many", index, index % 2)));
+            IntStream.range(0, 100).forEach(index -> offsets.putAll(at("many", index, index % 3)));
             IntStream.range(0, 4).forEach(group -> commit(east, "many-" + group, offsets));
             List<String> source = progress(east, "many");
             assertThat(source).hasSize(10_400).doesNotHaveDuplicates();
