@@ -2,6 +2,7 @@ package io.hadron.harness.cluster;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -43,6 +44,19 @@ public interface Cluster extends AutoCloseable {
     /** Returns the contact of a client that may do everything, with some of the nodes. */
     default Contact contact(IntPredicate which) {
         return new Contact(url(which), null, null);
+    }
+
+    /** Returns the environment of a command that may do everything. */
+    default Map<String, String> clientVariables() {
+        return contact().token() == null
+                ? Map.of("HADRON_URL", url())
+                : Map.of(
+                        "HADRON_URL",
+                        url(),
+                        "HADRON_TOKEN",
+                        secrets().adminToken(),
+                        "HADRON_CA",
+                        secrets().certificates().authority().toString());
     }
 
     /** Returns the secrets of a cluster that was started {@link ClusterOptions#secured secured}. */

@@ -71,12 +71,8 @@ public final class Crew implements AutoCloseable {
     }
 
     private Map<String, String> variables(String name) {
-        var variables =
-                new HashMap<>(Map.of("HADRON_URL", cluster.url(), Witness.WORKER_VARIABLE, name));
-        if (cluster.contact().token() != null) {
-            variables.put("HADRON_TOKEN", cluster.secrets().adminToken());
-            variables.put("HADRON_CA", cluster.secrets().certificates().authority().toString());
-        }
+        var variables = new HashMap<>(cluster.clientVariables());
+        variables.put(Witness.WORKER_VARIABLE, name);
         return variables;
     }
 

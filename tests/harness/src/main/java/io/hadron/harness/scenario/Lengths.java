@@ -80,7 +80,8 @@ public final class Lengths {
                     round("F101", 10, 0),
                     round("F102", 60, 0),
                     round("F103", 166, 0),
-                    round("F104", 35, 10));
+                    round("F104", 35, 10),
+                    round("F105", 75, 0));
 
     private Lengths() {}
 

@@ -156,6 +156,16 @@ public final class Trial implements AutoCloseable {
         return closing(new Stage(this, cluster, spec)).begin();
     }
 
+    /** Starts one more cluster of processes, in a folder of its own. */
+    Stage furtherStage(String name, ClusterOptions wanted, WorkloadSpec spec) throws Exception {
+        var cluster =
+                closing(
+                        new ProcessCluster(
+                                with(wanted), Files.createDirectories(work.resolve(name))));
+        cluster.start();
+        return closing(new Stage(this, cluster, spec)).begin();
+    }
+
     private ClusterOptions with(ClusterOptions wanted) {
         ClusterOptions all = options.secure() ? wanted.secured() : wanted;
         for (Map.Entry<String, String> setting : options.settings().entrySet()) {
