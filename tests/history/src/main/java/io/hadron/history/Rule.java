@@ -103,5 +103,19 @@ public enum Rule {
     /** A reader that finishes within the tombstone time gets the newest value of each key. */
     L3_READERS_AGREE,
     /** Every message of a compacted stream is finished, or was replaced. */
-    L4_FINISHED_OR_REPLACED
+    L4_FINISHED_OR_REPLACED,
+    /**
+     * A mirror holds only committed records of its source, at their offsets. Missing ones were
+     * compacted, or trimmed and counted.
+     */
+    M1_TRUE_COPY,
+    /** Nothing is copied after a divergence, and a mirror's committed end never falls. */
+    M2_ONE_HISTORY,
+    /** A following group never finishes a message that the source's group has not finished. */
+    M3_PROGRESS_FOLLOWS,
+    /**
+     * A point of a backup has all earlier records, whole transactions, and the results of its acks.
+     * A restore gives the point.
+     */
+    B1_POINT_RESTORES
 }

@@ -1,6 +1,7 @@
 package io.hadron.simulation;
 
 import io.hadron.control.consumer.ConsumerController;
+import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.OffsetFate;
@@ -59,9 +60,7 @@ final class FinalRead {
                 .controller()
                 .consumerGroups()
                 .forEach(consumers -> readGroup(lowMark, consumers, letters));
-        cluster.replicas().stream()
-                .filter(this::isMember)
-                .forEach(replica -> cluster.audit().checkReplica(replica.log(), replica.node()));
+        compareReplicas();
         long allowed = cluster.retention().allowed(group);
         return stream.log().lowMark() > allowed
                 ? List.of(
@@ -70,6 +69,24 @@ final class FinalRead {
                                 + ", retention allowed "
                                 + allowed)
                 : List.of();
+    }
+
+    /** Whether the disks of all members have caught up with their logs. */
+    boolean isWritten() {
+        return cluster.replicas().stream()
+                .filter(this::isMember)
+                .allMatch(replica -> {
+                    ReplicaLog log = replica.log();
+                    return log.unsureFrom() >= log.endOffset()
+                            && cluster.written(replica.node()).bounds(log.group()).end()
+                                    == log.endOffset();
+                });
+    }
+
+    void compareReplicas() {
+        cluster.replicas().stream()
+                .filter(this::isMember)
+                .forEach(replica -> cluster.audit().checkReplica(replica.log(), replica.node()));
     }
 
     /**

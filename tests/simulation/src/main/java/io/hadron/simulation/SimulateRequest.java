@@ -36,6 +36,9 @@ final class SimulateRequest {
     @Option(names = "--kafka")
     boolean kafka;
 
+    @Option(names = "--mirror")
+    boolean mirror;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -53,7 +56,13 @@ final class SimulateRequest {
             throw new IllegalArgumentException(
                     "--from and --seeds exceed the largest possible seed");
         }
-        if (compaction) {
+        if (mirror && (compaction || pipelines || outbox || transactions || kafka)) {
+            throw new IllegalArgumentException(
+                    "--mirror takes no other mode: each seed draws its own features");
+        }
+        if (mirror) {
+            options = options.withMirror();
+        } else if (compaction) {
             options = options.withCompaction();
         } else if (pipelines) {
             options = options.withPipelines();

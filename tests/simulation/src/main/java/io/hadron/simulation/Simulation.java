@@ -1,7 +1,6 @@
 package io.hadron.simulation;
 
 import io.hadron.control.consumer.ConsumerController;
-import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.GroupStatus;
 import io.hadron.core.machine.InvariantViolation;
@@ -24,6 +23,8 @@ import io.hadron.simulation.cluster.Steward;
 import io.hadron.simulation.controller.Load;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.controller.SimGroup;
+import io.hadron.simulation.mirror.MirrorRun;
+import io.hadron.simulation.mirror.Scene;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Faults;
@@ -68,16 +69,22 @@ public final class Simulation {
     private @Nullable PipelineRun pipeline;
     private @Nullable CompactionRun compaction;
     private @Nullable KafkaRun kafka;
+    private @Nullable MirrorRun mirror;
     private long events;
 
     private Simulation(SimulationOptions options) {
         this.options = options;
         this.dice = new Dice(options.seed());
         var mixture = Mixture.draw(dice.split(), options.without(), options.nodes());
+        if (options.load() == Load.MIRROR) {
+            mixture = mixture.thinned(dice.split());
+        }
         this.faults =
                 new Faults(
                         dice.split(),
-                        options.transactions() || options.load().hasKafka()
+                        options.transactions()
+                                        || options.load().hasKafka()
+                                        || options.load() == Load.MIRROR
                                 ? mixture.withTransactionPoint(dice.split())
                                 : mixture);
         this.cluster =
@@ -151,6 +158,14 @@ public final class Simulation {
 
     private void openClients() {
         var around = new Surroundings(scheduler, cluster.clients(), cluster, history, dice.split());
+        if (options.load() == Load.MIRROR) {
+            mirror =
+                    new MirrorRun(
+                            new Scene(cluster, scheduler, history, options.bug(), dice.split()),
+                            around,
+                            (int) faultyMs());
+            return;
+        }
         var producerIds = new AtomicLong();
         for (int i = count(3); i > 0; i--) {
             producers.add(new SimProducer(around.forClient(), "producer" + i, producerIds));
@@ -229,6 +244,9 @@ public final class Simulation {
 
     /** The consumer machine of the current leader, or null if none serves. */
     private @Nullable ConsumerMachine machine() {
+        if (mirror != null) {
+            return null;
+        }
         Broker leader = cluster.leader(cluster.port().controller().ids().consumers());
         ConsumerController consumers = leader == null ? null : leader.consumers();
         return consumers == null || !consumers.isLeading() ? null : consumers.machine();
@@ -238,6 +256,11 @@ public final class Simulation {
         faults.heal();
         cluster.heal();
         nemesis.finish();
+        if (mirror != null) {
+            mirror.heal();
+            runUntil(() -> isQuiet() && cluster.leftovers().isEmpty());
+            return;
+        }
         producers.forEach(SimProducer::finish);
         members.forEach(SimMember::behave);
         operators.forEach(SimOperator::behave);
@@ -281,6 +304,13 @@ public final class Simulation {
     }
 
     private boolean isQuiet() {
+        if (mirror != null) {
+            return cluster.isSettled()
+                    && new FinalRead(cluster, history).isWritten()
+                    && mirror.unfinished().isEmpty()
+                    && steward.isIdle()
+                    && nemesis.isIdle();
+        }
         ConsumerMachine machine = machine();
         return machine != null
                 && producers.stream().allMatch(SimProducer::isIdle)
@@ -299,20 +329,6 @@ public final class Simulation {
         return status != null
                 && status.progress().lag() == 0
                 && status.progress().outstanding() == 0;
-    }
-
-    private static String describe(Cluster.Replica replica) {
-        ReplicaLog log = replica.log();
-        return "group %d on node %s in term %d: %d to %d, committed %d, serves %b, gave up %b"
-                .formatted(
-                        log.group(),
-                        replica.node(),
-                        log.term(),
-                        log.lowMark(),
-                        log.endOffset(),
-                        log.committedEnd(),
-                        log.isServing(),
-                        replica.hasGivenUp());
     }
 
     private void finish() {
@@ -338,6 +354,9 @@ public final class Simulation {
                             steward.isIdle(),
                             nemesis.isIdle(),
                             cluster.isSettled()));
+            if (mirror != null) {
+                problems.addAll(mirror.unfinished());
+            }
             if (table != null) {
                 problems.add(table.unfinished());
             }
@@ -353,20 +372,15 @@ public final class Simulation {
                             + (machine == null
                                     ? "none"
                                     : machine.groups().stream().map(machine::status).toList()));
-            cluster.replicas().forEach(replica -> problems.add("at the end: " + describe(replica)));
-            problems.add(cluster.describeController());
-            cluster.port()
-                    .controller()
-                    .state()
-                    .nodes()
-                    .forEach(node -> problems.add("node: " + node));
-            for (long group : cluster.port().controller().groups()) {
-                problems.add(
-                        "controller: " + group + " " + cluster.port().controller().group(group));
-            }
+            problems.addAll(Standstill.describe(cluster));
             return;
         }
         cluster.leftovers().forEach(left -> problems.add("V3: all work is done, but for " + left));
+        if (mirror != null) {
+            new FinalRead(cluster, history).compareReplicas();
+            mirror.finish();
+            return;
+        }
         problems.addAll(new FinalRead(cluster, history).read());
         if (transactions != null) {
             transactions.finish();

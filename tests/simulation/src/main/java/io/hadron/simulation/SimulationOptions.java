@@ -52,6 +52,9 @@ public record SimulationOptions(
     }
 
     private static Load loadFor(PlantedBug bug) {
+        if (bug.needsMirror()) {
+            return Load.MIRROR;
+        }
         if (bug.needsKafka()) {
             return Load.KAFKA;
         }
@@ -87,6 +90,10 @@ public record SimulationOptions(
     public SimulationOptions withKafka() {
         return new SimulationOptions(
                 seed, faultyMs, bug, nodes, clients, without, load.atLeast(Load.KAFKA));
+    }
+
+    public SimulationOptions withMirror() {
+        return new SimulationOptions(seed, faultyMs, bug, nodes, clients, without, Load.MIRROR);
     }
 
     public boolean transactions() {
@@ -125,6 +132,7 @@ public record SimulationOptions(
                     case KAFKA -> " --kafka";
                     case KAFKA_COMPACTION -> " --kafka --compaction";
                     case PIPELINES -> " --pipelines";
+                    case MIRROR -> " --mirror";
                 }
                 + (nodes == 0 ? "" : " --nodes " + nodes)
                 + (clients == 0 ? "" : " --clients " + clients)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.CrashPoint;
+import io.hadron.simulation.world.Situation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -149,6 +151,28 @@ class SimulationTest {
             assertThat(Simulation.run(options).history())
                     .as("seed %d", seed)
                     .isEqualTo(Simulation.run(options).history());
+        }
+    }
+
+    @Test
+    void everySeedWithMirrorsAndBackupsHoldsEveryPromise() {
+        int threads = Runtime.getRuntime().availableProcessors();
+        var batch = SeedBatch.run(SimulationOptions.seed(FROM).withMirror(), SEEDS, threads);
+
+        assertThat(batch.allBad())
+                .extracting(bad -> bad.options().commandLine() + " " + bad.problems())
+                .isEmpty();
+        if (SEEDS >= 1_000 || (FROM == 1 && SEEDS >= 300)) {
+            assertThat(batch.reached())
+                    .containsAll(Stream.of(Situation.values()).map(Enum::name).toList());
+        }
+    }
+
+    @Test
+    void aSeedWithMirrorsAndBackupsReplaysExactly() {
+        for (long seed = 1; seed <= 10; seed++) {
+            var options = SimulationOptions.seed(seed).withMirror();
+            assertThat(Simulation.run(options)).isEqualTo(Simulation.run(options));
         }
     }
 

@@ -9,6 +9,7 @@ import io.hadron.core.partition.AckLevel;
 import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.QuorumMath;
 import io.hadron.core.replication.StopReason;
+import io.hadron.core.replication.TermIndex;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.simulation.controller.CompactedSetup;
 import io.hadron.simulation.controller.SimController;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,15 +66,20 @@ public final class Audit {
     private final Map<Long, Committed> committed = new HashMap<>();
     private final Set<NodeId> amnesiacs = new HashSet<>();
     private final Set<ReplicaLog> ending = new HashSet<>();
+    private final Map<Long, Consumer<ByteBuffer>> watchers = new HashMap<>();
     private final PublishedLog published = new PublishedLog();
     private final List<String> problems = new ArrayList<>();
 
     public Audit(SimController controller, Directory directory) {
         this.controller = controller;
         this.directory = directory;
+        CompactedSetup compacted = controller.compacted();
+        if (compacted != null) {
+            watch(compacted.partition(), published::committed);
+        }
     }
 
-    void problem(String text) {
+    public void problem(String text) {
         if (problems.size() < MOST_PROBLEMS) {
             problems.add(text);
         }
@@ -144,6 +151,7 @@ public final class Audit {
         boolean binds =
                 message instanceof PeerMessage.Report
                         || message instanceof PeerMessage.EntriesAck
+                        || message instanceof PeerMessage.MarkAck
                         || message instanceof PeerMessage.FenceRequest;
         if (!binds) {
             return;
@@ -184,7 +192,10 @@ public final class Audit {
         ControlGroup group = Objects.requireNonNull(controller.inTerm(log.group(), log.term()));
         // A leader commits up to an entry of its own term. Its disk may lag behind its followers,
         // and each disk may still hold an older entry there, which is yet to be truncated.
-        int epoch = RecordBatchLayout.leaderEpochOf(log.term());
+        // The leader of a mirror may commit older entries with the mark of its term.
+        boolean marked = log.terms().isMarkedAt(end);
+        int epoch =
+                RecordBatchLayout.leaderEpochOf(marked ? log.terms().termAt(end - 1) : log.term());
         NodeId holder = node;
         Entry last = Entry.of(directory.written(node).batch(log.group(), end - 1));
         for (NodeId member : group.replicas()) {
@@ -194,6 +205,9 @@ public final class Audit {
             }
         }
         int most = last == null || last.epoch != epoch ? 0 : holders(group, last);
+        if (marked) {
+            most = Math.min(most, holdersOfTerm(group));
+        }
         if (most < QuorumMath.majority(group.replicas().size())) {
             problem("P9: " + name(log, node) + " commits " + end + ", which " + most + " hold");
             return;
@@ -207,24 +221,25 @@ public final class Audit {
                 break;
             }
             known.entries.put(entry.base, entry);
-            if (isCompacted(log.group())) {
-                published.committed(Objects.requireNonNull(disk.batch(log.group(), at)));
+            Consumer<ByteBuffer> watcher = watchers.get(log.group());
+            if (watcher != null) {
+                watcher.accept(Objects.requireNonNull(disk.batch(log.group(), at)));
             }
             at = entry.last + 1;
         }
         known.end = end;
     }
 
-    private boolean isCompacted(long group) {
-        CompactedSetup setup = controller.compacted();
-        return setup != null && setup.partition() == group;
+    /** Passes each batch of the group to the watcher, when a leader first commits it. */
+    public void watch(long group, Consumer<ByteBuffer> watcher) {
+        watchers.merge(group, watcher, Consumer::andThen);
     }
 
     /** Key compaction keeps the term of each offset. Rule L1 compares the records that are left. */
     private boolean agrees(long group, Entry original, @Nullable Entry stored) {
         return original.equals(stored)
                 || (stored != null
-                        && isCompacted(group)
+                        && controller.isCompacted(group)
                         && stored.epoch == original.epoch
                         && stored.last >= original.last);
     }
@@ -237,6 +252,18 @@ public final class Audit {
         int holders = 0;
         for (NodeId member : group.replicas()) {
             holders += group.counts(member) && holds(member, group.id().value(), entry) ? 1 : 0;
+        }
+        return holders;
+    }
+
+    /** Counts the members whose durable log has reached the group's term. */
+    private int holdersOfTerm(ControlGroup group) {
+        int holders = 0;
+        for (NodeId member : group.replicas()) {
+            byte[] terms =
+                    directory.durable(member).state(group.id().value(), StoredKey.TERMS.bytes());
+            boolean reached = terms != null && TermIndex.decode(terms).lastTerm() >= group.term();
+            holders += reached || amnesiacs.contains(member) ? 1 : 0;
         }
         return holders;
     }

@@ -6,17 +6,32 @@ import io.hadron.control.log.StoredState;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.replication.StopReason;
+import io.hadron.history.History;
+import io.hadron.history.Observation;
 import io.hadron.simulation.world.CrashPoint;
 import io.hadron.simulation.world.Life;
+import io.hadron.simulation.world.Situation;
 import io.hadron.simulation.world.Trace;
 
 /** Passes the notifications of a log to the audit first, then to the log's owner. */
 record AuditedLog(
-        ReplicaLog log, LogListener owner, NodeId node, Audit audit, Life life, PipelinePaths paths)
+        ReplicaLog log,
+        LogListener owner,
+        NodeId node,
+        Audit audit,
+        Life life,
+        PipelinePaths paths,
+        History history)
         implements LogListener {
 
     private void trace(String news) {
         Trace.print(life.now(), node, () -> "group " + log.group() + " " + news);
+    }
+
+    private void reachedByMirror(Situation situation) {
+        if (log.terms().hasMarks()) {
+            history.add(new Observation.Reached(situation.name()));
+        }
     }
 
     @Override
@@ -54,6 +69,7 @@ record AuditedLog(
     @Override
     public void cut(long newEnd) {
         trace("cut to " + newEnd);
+        reachedByMirror(Situation.MIRROR_CUT);
         owner.cut(newEnd);
     }
 
@@ -66,6 +82,7 @@ record AuditedLog(
     public void replaced(StoredState state) {
         trace("replaced, begins at " + log.lowMark());
         paths.replaced();
+        reachedByMirror(Situation.MIRROR_REPLACED);
         owner.replaced(state);
     }
 

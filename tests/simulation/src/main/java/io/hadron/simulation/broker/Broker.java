@@ -12,7 +12,6 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.history.History;
-import io.hadron.simulation.controller.CompactedSetup;
 import io.hadron.simulation.controller.ControllerPort;
 import io.hadron.simulation.controller.PipelineSetup;
 import io.hadron.simulation.controller.SimController;
@@ -114,9 +113,8 @@ public final class Broker {
         metadata.start();
         inbox.keepTicking();
         new Housekeeping(this, dice.split());
-        CompactedSetup compacted = controller().compacted();
-        if (compacted != null) {
-            new SimCleaner(this, compacted.partition(), dice.split());
+        if (controller().groups().stream().anyMatch(controller()::isCompacted)) {
+            new SimCleaner(this, dice.split());
         }
     }
 

@@ -15,7 +15,7 @@ import io.hadron.simulation.world.Dice;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A connection of a writer or a reader to the compacted stream. */
+/** A connection of a writer or a reader to a stream of {@link SimUpdate}s. */
 public final class CompactedLink {
     private static final int TIMEOUT_MS = 500;
 
@@ -62,13 +62,15 @@ public final class CompactedLink {
                                             producer,
                                             now));
             BatchInfo info =
-                    BatchInfo.idempotent(
-                            updates.size(),
-                            payload.size(),
-                            now,
-                            producer.producerId(),
-                            producer.epoch(),
-                            producer.baseSequence());
+                    !producer.isPresent()
+                            ? BatchInfo.plain(updates.size(), payload.size(), now)
+                            : BatchInfo.idempotent(
+                                    updates.size(),
+                                    payload.size(),
+                                    now,
+                                    producer.producerId(),
+                                    producer.epoch(),
+                                    producer.baseSequence());
             partition.produce(
                     new ProduceCall(
                             info,

@@ -58,7 +58,8 @@ final class Drivers {
                                 life,
                                 new PipelinePaths(
                                         pipeline != null && pipeline.consumers() == log.group(),
-                                        broker.history()));
+                                        broker.history()),
+                                broker.history());
         int level =
                 bug == PlantedBug.ATTEMPT_AT_HAND_OUT ? FeatureLevel.FIRST : FeatureLevel.NEWEST;
         InstantSource clock = () -> Instant.ofEpochMilli(life.clockMs());

@@ -37,7 +37,7 @@ public final class LocalMetadata {
         register();
     }
 
-    MetadataView view() {
+    public MetadataView view() {
         return metadata;
     }
 

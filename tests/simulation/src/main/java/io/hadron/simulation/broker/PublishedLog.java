@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The committed records of the compacted stream, as they were before any replica removed one. */
+/** The committed records of a partition, as they were before any replica removed one. */
 public final class PublishedLog {
     private final SimRecords records = new SimRecords();
     private final Map<Long, List<SimRecords.Fetched>> intents = new HashMap<>();
@@ -23,7 +23,7 @@ public final class PublishedLog {
     private final NavigableMap<Long, SimRecords.Fetched> visible = new TreeMap<>();
     private final SortedMap<String, Long> newest = new TreeMap<>();
 
-    void committed(ByteBuffer batch) {
+    public void committed(ByteBuffer batch) {
         BatchView view = BatchView.of(batch, batch.position());
         ByteBuffer value = ControlBatch.valueOf(view, ControlBatch.MARKER);
         if (value != null) {
@@ -59,7 +59,9 @@ public final class PublishedLog {
     private void show(List<SimRecords.Fetched> decided) {
         for (SimRecords.Fetched record : decided) {
             visible.put(record.offset(), record);
-            newest.merge(SimUpdate.of(record).key(), record.offset(), Math::max);
+            if (SimUpdate.wrote(record)) {
+                newest.merge(SimUpdate.of(record).key(), record.offset(), Math::max);
+            }
         }
     }
 

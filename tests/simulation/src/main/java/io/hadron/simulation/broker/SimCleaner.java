@@ -5,6 +5,7 @@ import io.hadron.control.compaction.CleanerSizes;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.compaction.KeyMap;
 import io.hadron.core.model.NodeId;
+import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.CompactionSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
@@ -13,13 +14,13 @@ import java.util.List;
 /** The cleaner of one process, with a tiny map and short steps. */
 final class SimCleaner {
     private final Broker broker;
-    private final long group;
+
     private final Dice dice;
     private final Cleaner cleaner;
 
-    SimCleaner(Broker broker, long group, Dice dice) {
+    SimCleaner(Broker broker, Dice dice) {
         this.broker = broker;
-        this.group = group;
+
         this.dice = dice;
         this.cleaner =
                 new Cleaner(
@@ -39,6 +40,11 @@ final class SimCleaner {
     }
 
     private void check() {
+        SimController controller = broker.controller();
+        controller.groups().stream().filter(controller::isCompacted).forEach(this::check);
+    }
+
+    private void check(long group) {
         StreamController partition = broker.partitions().partition(group);
         if (partition == null) {
             return;

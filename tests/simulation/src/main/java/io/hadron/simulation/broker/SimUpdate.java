@@ -19,6 +19,10 @@ public record SimUpdate(long id, String key, boolean deletes) {
         return new SimUpdate(Long.parseLong(parts[0]), parts[1], Boolean.parseBoolean(parts[2]));
     }
 
+    public static boolean wrote(SimRecords.Fetched record) {
+        return !record.headers().isEmpty() && record.headers().getFirst().startsWith("u=");
+    }
+
     /** Returns the update that has written this record. */
     public static SimUpdate of(SimRecords.Fetched record) {
         return Objects.requireNonNull(of(record.headers().getFirst().substring("u=".length())));

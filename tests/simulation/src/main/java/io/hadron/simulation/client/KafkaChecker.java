@@ -99,6 +99,11 @@ public final class KafkaChecker {
         }
     }
 
+    /** Returns the ids of the updates of each transaction. */
+    public List<List<Long>> transactions() {
+        return attempts.stream().map(attempt -> attempt.updates).toList();
+    }
+
     /** Checks all transactions, after the readers have reached the end. */
     public void finish() {
         for (Attempt attempt : attempts) {

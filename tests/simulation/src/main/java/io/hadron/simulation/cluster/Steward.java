@@ -256,6 +256,9 @@ public final class Steward {
      * partition.
      */
     List<List<Long>> families() {
+        if (controller().mirror() != null) {
+            return controller().pairs();
+        }
         GroupIds ids = controller().ids();
         List<List<Long>> all =
                 new ArrayList<>(

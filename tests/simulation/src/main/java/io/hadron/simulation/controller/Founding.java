@@ -43,10 +43,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the initial state of a simulated cluster: nodes, a stream with two consumer groups, and a
- * stream for dead letters.
- */
+/** Creates the initial state of a simulated cluster: its nodes, and the objects of its load. */
 final class Founding {
 
     /** The session of each node before the run begins. */
@@ -75,7 +72,7 @@ final class Founding {
 
     private MetadataState state = MetadataState.genesis();
 
-    Founding(int nodes, int replicas) {
+    Founding(int nodes) {
         apply(new MetadataCommand.RaiseLevel(null, FeatureLevel.NEWEST, 0));
         for (int number = 1; number <= nodes; number++) {
             var node = new NodeId(number);
@@ -84,6 +81,18 @@ final class Founding {
             }
             apply(started(node, FIRST_SESSION, 1, false));
         }
+    }
+
+    /** Adds the objects of a run with a mirror or backups. */
+    void addMirrors(int replicas, MirrorPlan plan) {
+        apply(new MirrorObjects(plan, replicas).first());
+        if (plan.hasController()) {
+            addController(replicas);
+        }
+    }
+
+    /** Adds a stream with two consumer groups, and a stream for dead letters. */
+    void addPlain(int replicas) {
         List<DesiredObject> wishes =
                 List.of(
                         new DesiredNamespace(
@@ -220,7 +229,7 @@ final class Founding {
     }
 
     /** A group that never gives a message up. */
-    private static DesiredGroup endless(String name, String stream, OpenTransactions mode) {
+    static DesiredGroup endless(String name, String stream, OpenTransactions mode) {
         return endless(name, stream, mode, Ordering.NONE, 20);
     }
 

@@ -1,8 +1,8 @@
 package io.hadron.simulation.controller;
 
 /**
- * The objects and clients of a run. Each load includes the plain one, and out tables include
- * transactions.
+ * The objects and clients of a run. Each load except {@link #MIRROR} includes the plain one, and
+ * out tables include transactions.
  */
 public enum Load {
     PLAIN,
@@ -17,7 +17,9 @@ public enum Load {
     /** Producers of Kafka's protocol write to two streams in transactions. */
     KAFKA,
     /** Both: these producers write to the compacted stream too. */
-    KAFKA_COMPACTION;
+    KAFKA_COMPACTION,
+    /** A mirror or backups copy a stream. Each seed draws a {@link MirrorPlan}. */
+    MIRROR;
 
     public boolean hasKafka() {
         return this == KAFKA || this == KAFKA_COMPACTION;

@@ -15,6 +15,7 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.Transition;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
@@ -52,6 +53,7 @@ public final class SimController {
     private final @Nullable PipelineSetup pipeline;
     private final @Nullable CompactedSetup compacted;
     private final @Nullable KafkaSetup kafka;
+    private final @Nullable MirrorPlan mirror;
     private final List<SimGroup> consumerGroups;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<Term, ControlGroup> terms = new HashMap<>();
@@ -61,16 +63,23 @@ public final class SimController {
     private int registered;
 
     /** Creates the initial nodes and groups; see {@link Founding}. */
-    public SimController(int nodes, int replicas, Load load, Dedupe.IdKind idKind) {
-        var founding = new Founding(nodes, replicas);
+    public SimController(
+            int nodes, int replicas, Load load, Dedupe.IdKind idKind, @Nullable MirrorPlan mirror) {
+        var founding = new Founding(nodes);
+        this.mirror = mirror;
+        if (mirror == null) {
+            founding.addPlain(replicas);
+        } else {
+            founding.addMirrors(replicas, mirror);
+        }
         this.transactions = load.hasMovers() ? founding.addTransactions(replicas) : null;
         this.table = load == Load.OUT_TABLE ? founding.addTable(replicas, idKind) : null;
         this.pipeline = load == Load.PIPELINES ? founding.addPipelineInput(replicas) : null;
         this.compacted = load.hasCompaction() ? founding.addCompacted(replicas) : null;
         this.kafka = load.hasKafka() ? founding.addKafka(replicas) : null;
         this.state = founding.state();
-        this.ids = founding.ids();
-        this.consumerGroups = founding.consumerGroups();
+        this.ids = mirror == null ? founding.ids() : GroupIds.NONE;
+        this.consumerGroups = mirror == null ? founding.consumerGroups() : List.of();
         this.registered = nodes;
         this.view = changed(List.of());
     }
@@ -162,6 +171,9 @@ public final class SimController {
     }
 
     public List<Long> groups() {
+        if (mirror != null) {
+            return List.copyOf(view.groups().keySet());
+        }
         List<Long> all = new ArrayList<>(List.of(ids.stream(), ids.letters(), ids.consumers()));
         if (transactions != null) {
             all.addAll(
@@ -184,6 +196,30 @@ public final class SimController {
             all.addAll(List.of(pipeline.input(), pipeline.consumers(), pipeline.controller()));
         }
         return all;
+    }
+
+    /** Null in a run without mirrors and backups. */
+    public @Nullable MirrorPlan mirror() {
+        return mirror;
+    }
+
+    /** Whether the control group is a partition of a compacted stream. */
+    public boolean isCompacted(long group) {
+        ControlGroup found = now(group);
+        return found.kind() == ControlGroupKind.SPC
+                && Objects.requireNonNull(state.stream(found.stream()))
+                        .spec()
+                        .retention()
+                        .compact();
+    }
+
+    /** Returns each partition with its consumer controller, if it has one. */
+    public List<List<Long>> pairs() {
+        return state.controlGroups().stream()
+                .map(group -> Objects.requireNonNull(GroupPair.of(state, group.id())))
+                .map(pair -> pair.groups().stream().map(group -> group.id().value()).toList())
+                .distinct()
+                .toList();
     }
 
     /** Null in a run without a pipeline. */

@@ -78,7 +78,8 @@ public final class PeerSabotage {
                             e.base(),
                             e.end(),
                             e.committedEnd(),
-                            e.lowMark());
+                            e.lowMark(),
+                            e.marked() && !e.isMark());
             case PeerMessage.CommitNotice n ->
                     new PeerMessage.CommitNotice(term, n.committedEnd(), n.lowMark());
             case PeerMessage.EntriesAck a ->

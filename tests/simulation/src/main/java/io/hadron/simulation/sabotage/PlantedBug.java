@@ -158,7 +158,23 @@ public enum PlantedBug {
     /** Partitions do not report open batches, so a transaction without a row never times out. */
     KAFKA_NOBODY_REPORTS("TD"),
     /** EndTxn is taken from any epoch. */
-    KAFKA_EPOCH_NOT_CHECKED("TG");
+    KAFKA_EPOCH_NOT_CHECKED("TG"),
+    /** A link passes open transactions, and stores gaps in their place. */
+    MIRROR_PASSES_INTENTS("M1"),
+    /** Offsets that retention took before the copy are not counted. */
+    MIRROR_LOSES_SILENTLY("M1"),
+    /** A new connection does not prove that the source still has the last copied batch. */
+    MIRROR_SKIPS_PROOF("M2"),
+    /** A following group gets the head of the source's group without its unfinished ranges. */
+    MIRROR_FOLLOWS_HEAD("M3"),
+    /** Commits go on during a cut. */
+    BACKUP_WITHOUT_HOLD("B1"),
+    /** A cut reads the progress after the ends. */
+    BACKUP_PROGRESS_LAST("B1"),
+    /** An increment begins at the end of the last point, beyond its open intents. */
+    BACKUP_FORGETS_INTENTS("B1"),
+    /** A restore promotes its streams without their progress. */
+    RESTORE_WITHOUT_PROGRESS("B1");
 
     private final String promises;
 
@@ -173,7 +189,7 @@ public enum PlantedBug {
 
     /** Whether the bug shows only in clusters of several nodes. */
     public boolean needsCluster() {
-        return compareTo(R1_TWO_LEADERS) >= 0;
+        return compareTo(R1_TWO_LEADERS) >= 0 && !needsMirror();
     }
 
     public boolean needsOutTable() {
@@ -182,7 +198,14 @@ public enum PlantedBug {
     }
 
     public boolean needsPipelines() {
-        return compareTo(HEAD_APART_FROM_STARTS) >= 0 && !needsCompaction() && !needsKafka();
+        return compareTo(HEAD_APART_FROM_STARTS) >= 0
+                && !needsCompaction()
+                && !needsKafka()
+                && !needsMirror();
+    }
+
+    public boolean needsMirror() {
+        return promises.startsWith("M") || promises.startsWith("B");
     }
 
     public boolean needsKafka() {

@@ -1,6 +1,7 @@
 package io.hadron.simulation.world;
 
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -140,6 +141,17 @@ public record Mixture(Size size, Deaths deaths, Wire wire, Disks disks, Control 
                 wire,
                 disks,
                 control);
+    }
+
+    /**
+     * Leaves out random kinds of faults in most runs. Under all of them, work of many steps seldom
+     * begins before they heal.
+     */
+    public Mixture thinned(Dice dice) {
+        double share = dice.pick(List.of(0.0, 0.3, 0.5, 0.7));
+        Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+        kinds.removeIf(_ -> !dice.chance(share));
+        return without(kinds);
     }
 
     private static Size size(Dice dice, int nodes) {

@@ -1,0 +1,104 @@
+package io.hadron.simulation.broker;
+
+import io.hadron.control.consumer.ProgressInstaller;
+import io.hadron.control.consumer.ProgressReader;
+import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.PartitionEnds;
+import io.hadron.control.stream.StreamController;
+import io.hadron.control.transaction.TransactionDesk;
+import io.hadron.core.backup.PartitionEnd;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.ImportRequest;
+import io.hadron.proto.wire.ImportResponse;
+import io.hadron.proto.wire.ProgressEntry;
+import io.hadron.proto.wire.ProgressInstalled;
+import io.hadron.proto.wire.ProgressOwner;
+import io.hadron.proto.wire.ProgressPage;
+import io.hadron.simulation.world.CrashPoint;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The requests of links, backups and restores to one partition. Must be called in a turn of the
+ * shard.
+ */
+public record CopyDoor(Broker broker, long group) {
+    private static final int TIMEOUT_MS = 600;
+
+    private void atPartition(Reply<?> reply, Consumer<StreamController> action) {
+        StreamController partition = broker.partitions().partition(group);
+        if (partition == null) {
+            reply.fail(Failure.getDefaultInstance());
+        } else {
+            action.accept(partition);
+        }
+    }
+
+    /**
+     * Imports batches. Without batches, only asks for the mirror's end.
+     *
+     * @param term 0 = any
+     */
+    public void append(
+            long term, List<ByteBuffer> batches, boolean byLink, Reply<ImportResponse> reply) {
+        ImportRequest request =
+                ImportRequest.newBuilder()
+                        .setGroup(group)
+                        .setTerm(term)
+                        .setTimeoutMs(TIMEOUT_MS)
+                        .build();
+        atPartition(
+                reply,
+                partition -> {
+                    Payload payload = broker.buffers().own(CopyLink.join(batches));
+                    partition.imports().append(request, payload, byLink, payload::release, reply);
+                    broker.life().pass(CrashPoint.BATCH_ADMITTED);
+                });
+    }
+
+    public void end(Reply<PartitionEnd> reply) {
+        atPartition(reply, partition -> PartitionEnds.read(partition, reply));
+    }
+
+    public void progress(SchemaObject owner, Reply<ProgressPage> reply) {
+        atPartition(
+                reply,
+                partition ->
+                        new ProgressReader(
+                                        partition,
+                                        broker.partitions().consumersOf(group),
+                                        _ -> true)
+                                .read(List.of(owner), reply));
+    }
+
+    /** Installs progress. See {@link ProgressInstaller} for the epoch. */
+    public void install(long epoch, ProgressEntry entry, Reply<ProgressInstalled> reply) {
+        atPartition(
+                reply,
+                partition -> {
+                    var installer =
+                            new ProgressInstaller(
+                                    partition, broker.partitions().consumersOf(group), epoch);
+                    if (entry.getOwner() == ProgressOwner.OWNER_PIPELINE) {
+                        installer.pipeline(entry, broker.life().clockMs(), reply);
+                    } else {
+                        installer.group(entry, reply);
+                    }
+                });
+    }
+
+    /** Holds or releases the commits of a transaction controller. */
+    public void hold(long holder, boolean begins, Reply<Long> reply) {
+        TransactionDesk desk = broker.desk(group);
+        if (desk == null) {
+            reply.fail(Failure.getDefaultInstance());
+        } else if (begins) {
+            desk.gate().hold(holder, reply);
+        } else {
+            desk.gate().release(holder, reply);
+        }
+    }
+}

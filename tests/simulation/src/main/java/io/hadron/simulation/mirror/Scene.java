@@ -1,0 +1,281 @@
+package io.hadron.simulation.mirror;
+
+import io.hadron.control.session.Reply;
+import io.hadron.control.stream.StreamController;
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.planner.SystemStreams;
+import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeMode;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.history.History;
+import io.hadron.history.Observation;
+import io.hadron.history.Rule;
+import io.hadron.history.Violation;
+import io.hadron.proto.wire.PipelineAt;
+import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.simulation.broker.Broker;
+import io.hadron.simulation.broker.CopyDoor;
+import io.hadron.simulation.broker.PublishedLog;
+import io.hadron.simulation.broker.SimRecords.Fetched;
+import io.hadron.simulation.broker.SimUpdate;
+import io.hadron.simulation.client.SimWorker;
+import io.hadron.simulation.client.Surroundings;
+import io.hadron.simulation.cluster.Cluster;
+import io.hadron.simulation.controller.MirrorObjects;
+import io.hadron.simulation.controller.MirrorPlan;
+import io.hadron.simulation.controller.MirrorPlan.Feature;
+import io.hadron.simulation.controller.SimController;
+import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.world.Dice;
+import io.hadron.simulation.world.Lane;
+import io.hadron.simulation.world.Scheduler;
+import io.hadron.simulation.world.Situation;
+import io.hadron.simulation.world.Trace;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster of a run with a mirror or backups, as its drivers and checkers use it. */
+public final class Scene {
+    private static final int PATIENCE_MS = 700;
+
+    final Cluster cluster;
+    final Scheduler scheduler;
+    final History history;
+    final PlantedBug bug;
+    final Dice dice;
+    final MirrorPlan plan;
+    private final Map<Long, PublishedLog> logs = new HashMap<>();
+    private final Map<Long, Long> trimmed = new HashMap<>();
+    private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
+    private boolean healed;
+
+    public Scene(Cluster cluster, Scheduler scheduler, History history, PlantedBug bug, Dice dice) {
+        this.cluster = cluster;
+        this.scheduler = scheduler;
+        this.history = history;
+        this.bug = bug;
+        this.dice = dice;
+        this.plan = Objects.requireNonNull(controller().mirror());
+        watchNewLogs();
+    }
+
+    SimController controller() {
+        return cluster.port().controller();
+    }
+
+    /** Applies a command, and returns false if the controller has refused it. */
+    boolean apply(MetadataCommand command) {
+        MetadataOutcome outcome = controller().apply(command);
+        watchNewLogs();
+        return !(outcome instanceof MetadataOutcome.Rejected);
+    }
+
+    private void watchNewLogs() {
+        for (StreamInfo stream : controller().state().streams()) {
+            long partition = partition(stream.name());
+            if (!SystemStreams.contains(stream.name()) && !logs.containsKey(partition)) {
+                PublishedLog log = new PublishedLog();
+                logs.put(partition, log);
+                cluster.audit().watch(partition, log::committed);
+            }
+        }
+    }
+
+    StreamInfo stream(QualifiedName name) {
+        return Objects.requireNonNull(controller().state().stream(name));
+    }
+
+    ObjectId group(QualifiedName name) {
+        return Objects.requireNonNull(controller().state().group(name)).id();
+    }
+
+    /**
+     * Adds objects. If cordoned nodes leave no room, frees one for the next try and returns false.
+     */
+    boolean create(Function<MirrorObjects, MetadataCommand> command) {
+        int replicas = stream(MirrorObjects.SOURCE).spec().replicas();
+        if (apply(command.apply(new MirrorObjects(plan, replicas)))
+                || (healed && apply(command.apply(new MirrorObjects(plan, 1))))) {
+            return true;
+        }
+        if (healed) {
+            apply(new MetadataCommand.SetNodeMode(dice.pick(cluster.nodes()), NodeMode.ACTIVE));
+        }
+        return false;
+    }
+
+    /** Returns the group or the pipeline that reads the source, or null. */
+    @Nullable SchemaObject reader() {
+        MetadataView view = controller().state();
+        return plan.has(Feature.GROUP)
+                ? view.group(MirrorObjects.HANDLERS)
+                : view.pipeline(MirrorObjects.PIPELINE);
+    }
+
+    void promote(QualifiedName mirror, boolean forced) {
+        var promoted = new MirrorCommand.Promoted(stream(mirror).id());
+        if (!apply(new MirrorCommand.Promote(List.of(promoted), forced, 0))) {
+            throw new IllegalStateException("the promotion of " + mirror + " was refused");
+        }
+    }
+
+    /** Starts a worker of a pipeline. It rejects the given share of the events. */
+    SimWorker worker(
+            Surroundings around, QualifiedName input, QualifiedName pipeline, double poison) {
+        ObjectId id = Objects.requireNonNull(controller().state().pipeline(pipeline)).id();
+        PipelineAt.Builder at =
+                PipelineAt.newBuilder().setGroup(partition(input)).setPipeline(id.value());
+        StageOpenRequest request =
+                StageOpenRequest.newBuilder()
+                        .setAt(at)
+                        .setStage(MirrorObjects.STAGE)
+                        .setWorker("worker")
+                        .setWindow(4)
+                        .build();
+        return new SimWorker(around, at.getGroup(), request, poison);
+    }
+
+    long partition(QualifiedName stream) {
+        return controlGroup(ControlGroupKind.SPC, stream);
+    }
+
+    long controlGroup(ControlGroupKind kind, QualifiedName stream) {
+        return controller()
+                .state()
+                .controlGroupsOf(kind, stream(stream).id())
+                .getFirst()
+                .id()
+                .value();
+    }
+
+    /** Returns the records that were ever committed in a partition. */
+    PublishedLog log(long partition) {
+        return Objects.requireNonNull(logs.get(partition));
+    }
+
+    boolean hasIntents() {
+        return logs.values().stream().anyMatch(PublishedLog::hasIntents);
+    }
+
+    long end(long partition) {
+        return cluster.audit().committedEnd(partition);
+    }
+
+    /** Lets retention delete all but the last few records, as long as the faults last. */
+    void trimNowAndThen(long group) {
+        repeat(
+                1_500,
+                this::isFaulty,
+                () -> trim(group, Math.max(0, end(group) - dice.between(0, 8))));
+    }
+
+    private void trim(long group, long before) {
+        Broker leader = cluster.leader(group);
+        if (leader != null) {
+            leader.inTurn(() -> {
+                StreamController partition = leader.partitions().partition(group);
+                if (partition != null && partition.isServing()) {
+                    trimmed.merge(group, before, Math::max);
+                    partition.trim(before, _ -> {});
+                }
+            });
+        }
+    }
+
+    long trimmedTo(long partition) {
+        return trimmed.getOrDefault(partition, 0L);
+    }
+
+    /** Whether retention or key compaction may have taken the record before a group got to it. */
+    boolean mayBeGone(long partition, Fetched record) {
+        return record.offset() < trimmedTo(partition)
+                || (controller().isCompacted(partition)
+                        && (log(partition).isReplaced(record) || SimUpdate.of(record).deletes()));
+    }
+
+    /** Returns the process that a random node takes for the leader, or null if either is down. */
+    @Nullable Broker presumedLeader(long group) {
+        Broker asked = cluster.process(dice.pick(cluster.nodes()));
+        NodeId leader = asked == null ? null : asked.leader(group);
+        return leader == null ? null : cluster.process(leader);
+    }
+
+    /**
+     * Sends a request to the presumed leader. The answer comes once: null after a failure or a
+     * silence.
+     */
+    <T> void call(
+            long group, BiConsumer<CopyDoor, Reply<T>> request, Consumer<@Nullable T> answer) {
+        AtomicBoolean over = new AtomicBoolean();
+        Consumer<@Nullable T> once =
+                value -> {
+                    if (!over.getAndSet(true)) {
+                        answer.accept(value);
+                    }
+                };
+        Broker leader = presumedLeader(group);
+        if (leader == null || cluster.clients().breaksConnection(dice)) {
+            scheduler.after(1, () -> once.accept(null));
+            return;
+        }
+        Lane lane = cluster.clients().lane();
+        Reply<T> reply =
+                Reply.of(
+                        value -> lane.send(() -> once.accept(value)),
+                        _ -> lane.send(() -> once.accept(null)));
+        lane.send(() -> leader.inTurn(() -> request.accept(new CopyDoor(leader, group), reply)));
+        scheduler.after(PATIENCE_MS, () -> once.accept(null));
+    }
+
+    /** Runs an action at random intervals, as long as the condition holds. */
+    void repeat(int mostMs, BooleanSupplier condition, Runnable action) {
+        scheduler.after(
+                dice.between(1, mostMs),
+                () -> {
+                    if (condition.getAsBoolean()) {
+                        action.run();
+                        repeat(mostMs, condition, action);
+                    }
+                });
+    }
+
+    void heal() {
+        healed = true;
+    }
+
+    boolean isFaulty() {
+        return !healed;
+    }
+
+    void reached(Situation situation) {
+        if (reached.add(situation)) {
+            history.add(new Observation.Reached(situation.name()));
+        }
+    }
+
+    void broken(Rule rule, String text) {
+        cluster.audit().problem(new Violation(rule, text + ", with " + plan.features()).toString());
+    }
+
+    void trace(String who, Supplier<String> text) {
+        Trace.print(scheduler.now(), who, text);
+    }
+}
