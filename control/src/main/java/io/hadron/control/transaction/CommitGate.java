@@ -70,10 +70,13 @@ public final class CommitGate {
             term.kafka().holdCommits(false);
             return;
         }
-        timer = term.shard().schedule(TICK_MS, this::tick);
-        if (!waiting.isEmpty()
-                && term.machine().isApplied()
-                && term.kafka().machine().isApplied()) {
+        boolean applied = term.machine().isApplied() && term.kafka().machine().isApplied();
+        timer =
+                term.shard()
+                        .schedule(
+                                applied ? Math.max(1, hold.expiryMs() - nowMs()) : TICK_MS,
+                                this::tick);
+        if (applied) {
             takeWaiting().forEach(reply -> reply.answer(termNumber));
         }
     }

@@ -7,12 +7,15 @@ import java.util.TreeSet;
  * Decides when one transaction controller holds its commits for backups.
  *
  * <p>A pause begins with the first holder. It ends when the last holder leaves, or after {@link
- * #LONGEST_MS}. Commits then run for at least as long as they have waited, so holders cannot starve
- * them.
+ * #LONGEST_MS}. All waiting commits then go on. After a long pause, commits run for at least as
+ * long as they have waited, so holders cannot starve them.
  */
 public final class CommitHold {
     public static final long LONGEST_MS = 2_000;
     static final int MOST_HOLDERS = 64;
+
+    /** Such a pause earns no rest, so two backups in a row do not refuse each other. */
+    private static final long BRIEF_MS = 100;
 
     private final Set<Long> holders = new TreeSet<>();
     private long sinceMs;
@@ -44,14 +47,20 @@ public final class CommitHold {
 
     /** Ends a pause that has reached its limit. */
     public void tick(long nowMs) {
-        if (isHeld() && nowMs - sinceMs >= LONGEST_MS) {
+        if (isHeld() && nowMs >= expiryMs()) {
             endPause(nowMs);
         }
     }
 
     private void endPause(long nowMs) {
         holders.clear();
-        restUntilMs = nowMs + Math.min(nowMs - sinceMs, LONGEST_MS);
+        long pauseMs = Math.min(nowMs - sinceMs, LONGEST_MS);
+        restUntilMs = pauseMs <= BRIEF_MS ? nowMs : nowMs + pauseMs;
+    }
+
+    /** The time at which {@link #tick} ends the present pause. */
+    public long expiryMs() {
+        return sinceMs + LONGEST_MS;
     }
 
     public boolean isHeld() {

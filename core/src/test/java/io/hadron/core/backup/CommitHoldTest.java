@@ -17,6 +17,7 @@ class CommitHoldTest {
         assertThat(hold.isHeld()).isTrue();
         assertThat(hold.release(2, 30)).isTrue();
         assertThat(hold.isHeld()).isFalse();
+        assertThat(hold.take(4, 30)).as("after a brief pause").isTrue();
     }
 
     @Test

@@ -343,6 +343,7 @@ class BackupRunTest {
                 HadronClient backup = secured.connectAs("backup")) {
             BackupRig rig = new BackupRig(secured, "guarded", "");
             rig.plan = new BackupPlan(List.of(), BackupPlan.FULL_EVERY, null);
+            secured.inTransaction(tx -> tx.publish(rig.name, Event.record("a", "a")));
             rig.client = operator;
             assertThatThrownBy(rig::point).hasMessageContaining("lacks the right consume");
             assertThat(rig.store.files).isEmpty();
