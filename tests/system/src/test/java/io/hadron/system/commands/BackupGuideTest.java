@@ -62,7 +62,8 @@ class BackupGuideTest {
     }
 
     private String[] words(String line) {
-        return (line.replaceAll("^hadron | +#.*", "").replace("~/", home + "/") + " --timeout 1m")
+        return (line.replaceAll("^hadron | +#.*", "").replace("~/", home + "/")
+                        + " --timeout 1m -o table")
                 .split(" ");
     }
 
