@@ -63,6 +63,14 @@ public final class MirrorRun {
         if (plan.has(Feature.PIPELINE)) {
             scene.worker(around.forClient(), MirrorObjects.SOURCE, MirrorObjects.PIPELINE, 0.1);
         }
+        if (scene.dice.chance(0.6)) {
+            long victim =
+                    link != null && scene.dice.chance(0.6)
+                            ? scene.partition(MirrorObjects.MIRROR)
+                            : source;
+            scene.scheduler.after(
+                    scene.dice.between(0, faultyMs / 2), () -> scene.isolateLeader(victim));
+        }
         if (plan.has(Feature.TRIMS)) {
             scene.trimNowAndThen(source);
         }

@@ -35,6 +35,7 @@ import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Lane;
+import io.hadron.simulation.world.Links;
 import io.hadron.simulation.world.Scheduler;
 import io.hadron.simulation.world.Situation;
 import io.hadron.simulation.world.Trace;
@@ -50,6 +51,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of a run with a mirror or backups, as its drivers and checkers use it. */
@@ -209,6 +211,28 @@ public final class Scene {
         return record.offset() < trimmedTo(partition)
                 || (controller().isCompacted(partition)
                         && (log(partition).isReplaced(record) || SimUpdate.of(record).deletes()));
+    }
+
+    /**
+     * Cuts a leader off from the cluster, in runs with cuts. It goes on serving clients after it is
+     * deposed.
+     */
+    void isolateLeader(long group) {
+        Broker leader = cluster.leader(group);
+        if (healed || leader == null || leader.life().faults().mixture().wire().cuts() == 0) {
+            return;
+        }
+        Links links = cluster.links();
+        NodeId node = leader.node();
+        int durationMs = dice.between(1_000, 4_000);
+        Stream.concat(cluster.nodes().stream(), Stream.of(Links.CONTROLLER))
+                .filter(other -> !other.equals(node))
+                .forEach(other -> {
+                    links.cut(node, other);
+                    links.cut(other, node);
+                    scheduler.after(durationMs, () -> links.mend(node, other));
+                    scheduler.after(durationMs, () -> links.mend(other, node));
+                });
     }
 
     /** Returns the process that a random node takes for the leader, or null if either is down. */
