@@ -33,6 +33,7 @@ import io.hadron.simulation.controller.MirrorPlan;
 import io.hadron.simulation.controller.MirrorPlan.Feature;
 import io.hadron.simulation.controller.SimController;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.world.Crash;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Lane;
 import io.hadron.simulation.world.Links;
@@ -283,6 +284,17 @@ public final class Scene {
 
     void heal() {
         healed = true;
+        // A process counts as stopped for a group even after its replica was deleted. The balancer
+        // may need it again.
+        for (NodeId node : cluster.nodes()) {
+            Broker process = cluster.process(node);
+            if (process != null
+                    && controller().groups().stream()
+                            .anyMatch(group ->
+                                    process.hasGivenUp(group) && process.replica(group) == null)) {
+                process.life().end(new Crash(Crash.Kind.PROCESS, "kill"));
+            }
+        }
     }
 
     boolean isFaulty() {
