@@ -18,6 +18,14 @@ public record PartitionEnd(
     }
 
     /**
+     * Whether the leader of a term may serve the copy up to this end. An earlier leader may take
+     * committed transactions for open ones, and send gaps in their place.
+     */
+    public boolean isKnownIn(long leaderTerm) {
+        return leaderTerm >= term;
+    }
+
+    /**
      * Returns the first offset of a point with this cut. If retention has overtaken the copy, the
      * point begins behind the hole: older records could bring deleted keys back.
      *

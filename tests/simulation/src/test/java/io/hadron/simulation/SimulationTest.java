@@ -169,6 +169,11 @@ class SimulationTest {
     }
 
     @Test
+    void aBackupTakesNoGapsFromADeposedLeader() {
+        assertThat(Simulation.run(SimulationOptions.seed(1714).withMirror()).problems()).isEmpty();
+    }
+
+    @Test
     void aSeedWithMirrorsAndBackupsReplaysExactly() {
         for (long seed = 1; seed <= 10; seed++) {
             var options = SimulationOptions.seed(seed).withMirror();

@@ -149,6 +149,9 @@ final class CopyRound {
         }
 
         private void write(CopiedPart part) {
+            if (!end.isKnownIn(part.source().term())) {
+                throw CutAttempt.spoiled(copy + " was read from a former leader");
+            }
             copy.write(part.batches(), end, until, writer);
             copied.accept(part.batches().remaining());
             part.done().run();

@@ -115,6 +115,10 @@ final class SavedLog {
 
         @Override
         public void pushed(CopyPush header, ByteBuffer pushed) {
+            if (!end.isKnownIn(header.getTerm())) {
+                end(false);
+                return;
+            }
             write(pushed, end);
             if (header.getNext() >= end.end()) {
                 end(true);
