@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * windows.
  */
 final class DelayedLine implements AutoCloseable {
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Chunk(byte[] bytes, long dueNanos) {}
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
