@@ -27,7 +27,7 @@ final class DelayedMark {
     /** The samples have waited until this time. It moves in steps, since each step is stored. */
     private long waitedUntilMs;
 
-    /** Whether the samples still have times from the clock of an earlier process. */
+    /** True while the samples have times from the clock of an earlier process. */
     private boolean restored;
 
     long value() {
