@@ -31,8 +31,9 @@ import java.util.List;
  *     marks between nodes, consumer entry 22</td></tr>
  * <tr><td>10</td><td>Kafka's protocol: long stream names and configs of group ids in the metadata,
  *     the stream of its groups, its transactions, control batches 104 to 106</td></tr>
- * <tr><td>11</td><td>links and backups: links and mirrors in the metadata, terms without a start
- *     batch, imported batches, installed progress of groups and pipelines</td></tr>
+ * <tr><td>11</td><td>links and backups: links and mirrors in the metadata, term indexes of version
+ *     2, replication messages 13 and from 64 on, control batches 107 and 108, consumer entry 23,
+ *     pipeline entry 16 and snapshots of version 3</td></tr>
  * </table>
  */
 public final class FeatureLevel {
