@@ -20,8 +20,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +51,7 @@ final class FollowingGroups implements ProgressSync {
     private record Install(MirrorProgress owner, ProgressInstall wire) {}
 
     private Map<Subject, Long> copiedNanos = Map.of();
-    private Set<String> warned = Set.of();
+    private volatile Map<ObjectId, List<String>> warnings = Map.of();
     private long renewNanos = System.nanoTime();
 
     @Override
@@ -75,7 +75,30 @@ final class FollowingGroups implements ProgressSync {
             mirrors.forEach(
                     mirror -> mirror.problems.put(MirrorProgress.ALL, MirrorProgress.reason(e)));
         }
+        keepWarnings(mirrors, followers.keySet());
         return report(mirrors, startNanos);
+    }
+
+    @Override
+    public List<String> warnings(ObjectId mirror) {
+        return warnings.getOrDefault(mirror, List.of());
+    }
+
+    private void keepWarnings(List<MirrorProgress> mirrors, Set<ObjectId> existing) {
+        Map<ObjectId, List<String>> next = new HashMap<>(warnings);
+        Set<String> logged = new HashSet<>();
+        warnings.values().forEach(logged::addAll);
+        for (MirrorProgress each : mirrors) {
+            List<String> texts = each.warnings();
+            next.put(each.mirror.stream().id(), texts);
+            for (String text : texts) {
+                if (logged.add(text)) {
+                    LOG.warn("link {}: {}", each.followers.spec().link(), text);
+                }
+            }
+        }
+        next.keySet().retainAll(existing);
+        warnings = next;
     }
 
     private void copy(LinkHost host, HadronClient source, List<MirrorProgress> mirrors)
@@ -88,7 +111,7 @@ final class FollowingGroups implements ProgressSync {
                                         .flatMap(each -> each.followers.groups().stream())
                                         .distinct()
                                         .toList());
-        Set<String> warnings = new LinkedHashSet<>(reading.warnings());
+
         Map<ObjectId, Long> epochs = new HashMap<>();
         mirrors.forEach(
                 each -> epochs.put(each.mirror.stream().id(), each.mirror.stream().copy().epoch()));
@@ -105,17 +128,7 @@ final class FollowingGroups implements ProgressSync {
                                     renew)
                             .iterator();
             for (Install install : step) {
-                ProgressInstalled result = results.next();
-                install.owner.installed(install.wire.getEntry(), result);
-                if (result.getLocal()) {
-                    warnings.add(
-                            "kafka:"
-                                    + install.wire.getEntry().getName()
-                                    + " does not follow on "
-                                    + install.owner.followers.mirror()
-                                    + ": "
-                                    + result.getFailure().getMessage());
-                }
+                install.owner.installed(install.wire.getEntry(), results.next());
             }
         }
         if (renew) {
@@ -127,11 +140,6 @@ final class FollowingGroups implements ProgressSync {
                                     .dividedBy(RENEWALS)
                                     .toNanos();
         }
-        String link = mirrors.getFirst().followers.spec().link();
-        warnings.stream()
-                .filter(text -> !warned.contains(text))
-                .forEach(text -> LOG.warn("link {}: {}", link, text));
-        warned = warnings;
     }
 
     private static Deque<Install> choose(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -25,11 +26,15 @@ final class MirrorProgress {
 
     private static final String ALL_KAFKA = "Kafka's groups";
 
+    private static final int NAMED_WARNINGS = 20;
+
     final LedMirror mirror;
     final Followers followers;
 
     /** By their subjects. */
     final SortedMap<String, String> problems = new TreeMap<>();
+
+    private final SortedSet<String> warnings = new TreeSet<>();
 
     /** The source's terms before the read, by partition. */
     private final Map<Integer, Long> proven = new HashMap<>();
@@ -49,12 +54,25 @@ final class MirrorProgress {
         return subjects;
     }
 
+    List<String> warnings() {
+        List<String> named = new ArrayList<>(warnings.stream().limit(NAMED_WARNINGS).toList());
+        if (warnings.size() > NAMED_WARNINGS) {
+            named.add(
+                    followers.mirror()
+                            + " has "
+                            + (warnings.size() - NAMED_WARNINGS)
+                            + " more warnings");
+        }
+        return named;
+    }
+
     /**
      * Returns the entries to install.
      *
      * @param entries those of the mirror's source
      */
     List<ProgressEntry> choose(ProgressReading reading, List<ProgressEntry> entries) {
+        warnings.addAll(reading.warnings());
         Set<Integer> sound = soundPartitions(reading);
         Set<String> missing = new HashSet<>(followers.groups());
         List<ProgressEntry> chosen = new ArrayList<>();
@@ -158,6 +176,13 @@ final class MirrorProgress {
                                 .kafkaNames()
                                 .contains(KafkaNames.split(entry.getName()).name()))) {
             problems.putIfAbsent(subject, result.getFailure().getMessage());
+        } else if (result.hasFailure()) {
+            warnings.add(
+                    subject
+                            + " does not follow on "
+                            + followers.mirror()
+                            + ": "
+                            + result.getFailure().getMessage());
         }
     }
 

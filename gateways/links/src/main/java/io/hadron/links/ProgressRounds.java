@@ -43,6 +43,11 @@ final class ProgressRounds {
         return problems.getOrDefault(mirror.id().value(), "");
     }
 
+    /** See {@link ProgressSync#warnings}. Any thread. */
+    List<String> warnings(Mirror mirror) {
+        return sync.warnings(mirror.id());
+    }
+
     /**
      * Begins a round after the running one. The result has the problems by the id of the mirror.
      */

@@ -1,6 +1,7 @@
 package io.hadron.links;
 
 import io.hadron.client.HadronClient;
+import io.hadron.core.model.ObjectId;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.link.LinkHost;
 import java.util.List;
@@ -12,4 +13,7 @@ interface ProgressSync {
     Map<Long, String> sync(
             LinkHost host, ApiConnection door, HadronClient source, List<LedMirror> led)
             throws InterruptedException;
+
+    /** Returns the last round's findings that do not prevent a promotion. Any thread. */
+    List<String> warnings(ObjectId mirror);
 }
