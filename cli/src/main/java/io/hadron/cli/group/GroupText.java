@@ -41,6 +41,7 @@ public final class GroupText {
                 + " on "
                 + group.path("stream").asText()
                 + (group.path("paused").asBoolean() ? ", PAUSED" : "")
+                + (group.path("mirror").asBoolean() ? ", follows the source" : "")
                 + "\n  lag: "
                 + lag(group)
                 + "\n  dead letters: "

@@ -16,6 +16,8 @@ import java.util.List;
  * @param deadLetter name of the dead-letter stream; empty = none
  * @param partitions the partitions that answered, by index
  * @param unanswered the partitions that did not answer; empty = the information is complete
+ * @param mirror whether the group takes its progress from the source of a mirror, and so has no
+ *     members
  */
 public record GroupInfo(
         String namespace,
@@ -25,10 +27,24 @@ public record GroupInfo(
         boolean paused,
         String deadLetter,
         List<Partition> partitions,
-        List<Unanswered> unanswered) {
+        List<Unanswered> unanswered,
+        boolean mirror) {
     public GroupInfo {
         partitions = List.copyOf(partitions);
         unanswered = List.copyOf(unanswered);
+    }
+
+    /** Creates the state of a group that follows no source. */
+    public GroupInfo(
+            String namespace,
+            String name,
+            String stream,
+            long id,
+            boolean paused,
+            String deadLetter,
+            List<Partition> partitions,
+            List<Unanswered> unanswered) {
+        this(namespace, name, stream, id, paused, deadLetter, partitions, unanswered, false);
     }
 
     /** Returns whether all partitions have answered. */

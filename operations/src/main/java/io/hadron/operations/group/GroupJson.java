@@ -28,6 +28,7 @@ public final class GroupJson {
                         .put("name", group.name())
                         .put("stream", group.stream())
                         .put("paused", group.paused())
+                        .put("mirror", group.mirror())
                         .put("deadLetter", group.deadLetter())
                         .put("partitions", group.partitionCount());
         return figures(node, group);
@@ -76,6 +77,7 @@ public final class GroupJson {
                         .put("stream", group.stream())
                         .put("id", group.id())
                         .put("paused", group.paused())
+                        .put("mirror", group.mirror())
                         .put("deadLetter", group.deadLetter());
         figures(node, group);
         ArrayNode partitions = node.putArray("partitions");

@@ -23,6 +23,7 @@ final class GroupWire {
                                         ? group.spec().stream().value()
                                         : stream.name().name().value())
                         .setId(group.id().value())
+                        .setMirror(group.spec().mirror())
                         .setPaused(
                                 !figures.answers().isEmpty()
                                         && figures.answers().values().stream()

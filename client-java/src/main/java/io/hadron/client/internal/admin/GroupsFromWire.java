@@ -21,7 +21,8 @@ final class GroupsFromWire {
                 info.getPaused(),
                 info.getDeadLetter(),
                 info.getPartitionsList().stream().map(GroupsFromWire::partition).toList(),
-                unanswered);
+                unanswered,
+                info.getMirror());
     }
 
     private static GroupInfo.Partition partition(GroupPartition p) {

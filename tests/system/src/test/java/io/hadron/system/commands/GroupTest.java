@@ -46,6 +46,7 @@ class GroupTest {
                         "name",
                         "stream",
                         "paused",
+                        "mirror",
                         "deadLetter",
                         "partitions",
                         "members",
