@@ -44,6 +44,7 @@ public final class PointWriter implements AutoCloseable {
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().daemon().name("hadron-backup-write").factory());
     private @Nullable PackWriter pack;
+    private @Nullable PackWriter finishing;
     private boolean keepFiles;
 
     /**
@@ -180,7 +181,8 @@ public final class PointWriter implements AutoCloseable {
         if (!packs.isEmpty()) {
             var _ = StoreCalls.await(packs.getLast());
         }
-        packs.add(syncing.submit(pack()::finish));
+        finishing = pack();
+        packs.add(syncing.submit(finishing::finish));
         pack = null;
     }
 
@@ -195,7 +197,12 @@ public final class PointWriter implements AutoCloseable {
     /** Removes the files of a point that was not committed. */
     @Override
     public void close() {
+        // An upload may take minutes.
+        syncing.shutdownNow();
         syncing.close();
+        if (finishing != null) {
+            finishing.close();
+        }
         if (pack != null) {
             pack.close();
             pack = null;
