@@ -82,6 +82,10 @@ public final class Catalog {
         return store.location();
     }
 
+    public int fileCount() {
+        return sizes.size();
+    }
+
     public long nextPoint() {
         return chains().stream().mapToLong(Chain::last).max().orElse(0) + 1;
     }

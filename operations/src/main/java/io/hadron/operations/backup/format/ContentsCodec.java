@@ -79,7 +79,9 @@ final class ContentsCodec {
                 .put("namespace", ref.namespace())
                 .put("name", ref.name())
                 .put("yaml", document.yaml())
-                .put("paused", document.paused());
+                .put("paused", document.paused())
+                .put("branch", document.branch())
+                .put("revision", document.revision());
     }
 
     private static ObjectNode json(SavedStream stream) {
@@ -177,7 +179,9 @@ final class ContentsCodec {
                                             Fields.text(line, "namespace", NAME),
                                             Fields.text(line, "name", NAME)),
                                     Fields.text(line, "yaml"),
-                                    line.path("paused").asBoolean()));
+                                    line.path("paused").asBoolean(),
+                                    line.path("branch").asText(),
+                                    line.path("revision").asLong()));
             case "stream" -> addStream(line);
             case "progress" -> addProgress(line);
             default -> throw new IllegalArgumentException("its contents have an unknown line");
