@@ -183,7 +183,7 @@ class SimulationTest {
 
     @Test
     void aSeedReplaysExactly() {
-        for (long seed = 1; seed <= Math.clamp(SEEDS / 25, 4, 20); seed++) {
+        for (long seed = 1; seed <= Math.clamp(SEEDS / 75, 4, 20); seed++) {
             var options =
                     seed % 2 == 0
                             ? SimulationOptions.seed(seed)

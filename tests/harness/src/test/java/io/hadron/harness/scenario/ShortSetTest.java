@@ -25,7 +25,7 @@ class ShortSetTest {
     /** This fail-over runs with TLS and tokens. F06, F26 and F76 are plain ones. */
     private static final String SECURED = "F61";
 
-    private static final List<String> LONG = List.of("F06", "F104");
+    private static final List<String> LONG = List.of("F06", "F76", "F104");
 
     @TempDir private Path work;
 

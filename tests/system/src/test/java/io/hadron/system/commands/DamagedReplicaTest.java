@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 @Timeout(240)
 @Tag("slow")
+@Tag("campaign")
 class DamagedReplicaTest {
     private static final int RECORDS = 1_200;
     private static final int RECORD_BYTES = 4_000;

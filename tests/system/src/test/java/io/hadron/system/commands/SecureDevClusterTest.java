@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
 @Tag("slow")
+@Tag("campaign")
 class SecureDevClusterTest {
     @Test
     void thePrintedVariablesReachAllNodes(@TempDir Path folder) throws Exception {
