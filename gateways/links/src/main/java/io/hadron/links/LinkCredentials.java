@@ -20,15 +20,13 @@ final class LinkCredentials {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The files that exist. The client reads them again for each connection. */
-    record Found(@Nullable Path token, @Nullable Path authorities) {
+    record Found(@Nullable Path token, TlsOptions tls) {
         ClientBuilder client(String url) {
             ClientBuilder client = HadronClient.builder(url).lazy(true).requestTimeout(TIMEOUT);
             if (token != null) {
                 client.tokenFile(token);
             }
-            return authorities == null
-                    ? client
-                    : client.tls(TlsOptions.defaults().withAuthorities(authorities));
+            return tls.equals(TlsOptions.defaults()) ? client : client.tls(tls);
         }
     }
 
@@ -37,7 +35,7 @@ final class LinkCredentials {
     /** Blocks. Throws a {@link HadronException} that names the unusable file. */
     static Found find(Path directory, String url, @Nullable String name) {
         if (name == null) {
-            return new Found(null, null);
+            return new Found(null, TlsOptions.defaults());
         }
         if (ClientOptions.of(url).tls() == null) {
             throw unusable(
@@ -49,7 +47,12 @@ final class LinkCredentials {
         Path folder = directory.resolve(name);
         Path token = optional(folder.resolve("token"));
         Path authorities = optional(folder.resolve("ca.pem"));
-        if (token == null && authorities == null) {
+        Path certificate = optional(folder.resolve("client.pem"));
+        Path key = optional(folder.resolve("client.key"));
+        if ((certificate == null) != (key == null)) {
+            throw unusable(folder + " must have both client.pem and client.key, or none of them");
+        }
+        if (token == null && authorities == null && certificate == null) {
             throw unusable(folder + " has neither the file token nor ca.pem");
         }
         if (token != null) {
@@ -59,7 +62,7 @@ final class LinkCredentials {
                 throw unusable(String.valueOf(e.getMessage()));
             }
         }
-        return new Found(token, authorities);
+        return new Found(token, new TlsOptions(authorities, certificate, key));
     }
 
     /** An unreadable ca.pem must not count as absent: the JVM's authorities would replace it. */

@@ -55,11 +55,13 @@ class LinkCredentialsTest {
     @Tag("slow")
     void aTokenThatOnlyReadsCopiesOverTlsAndCanBeReplaced() throws IOException {
         CertificateFolder certs = new CertificateFolder(folder.resolve("certs"));
-        certs.create(List.of("127.0.0.1"), List.of());
+        certs.create(List.of("127.0.0.1"), List.of("us"));
         try (Site source =
                         new Site(
                                 1,
                                 "security.mode=required",
+                                "listen.tls.clients=required",
+                                "listen.tls.authorities=" + certs.authority(),
                                 "listen.tls.certificate=" + certs.nodeCertificate("127.0.0.1"),
                                 "listen.tls.key=" + certs.nodeKey("127.0.0.1"));
                 Site target = new Site(1, "security.mode=required")) {
@@ -67,7 +69,12 @@ class LinkCredentialsTest {
             source.connect(
                     HadronClient.builder(source.url())
                             .tokenFile(adminToken(source))
-                            .tls(TlsOptions.defaults().withAuthorities(certs.authority())));
+                            .tls(
+                                    TlsOptions.defaults()
+                                            .withAuthorities(certs.authority())
+                                            .withCertificate(
+                                                    certs.clientCertificate("us"),
+                                                    certs.clientKey("us"))));
             target.connect(HadronClient.builder(target.url()).tokenFile(adminToken(target)));
             source.apply("Role", "reader", "allow: [{namespace: default, consume: [open]}]");
             target.apply(
@@ -88,6 +95,11 @@ class LinkCredentialsTest {
                     "\ufeff" + access.createToken("first", List.of("reader")).secret() + "\r\n");
             target.awaitState("open", "refused", "certificate");
             Files.copy(certs.authority(), own.resolve("ca.pem"));
+            assertThat(target.awaitState("open", "refused", "client certificate").problem())
+                    .startsWith("node 1: ");
+            Files.copy(certs.clientCertificate("us"), own.resolve("client.pem"));
+            target.awaitState("open", "refused", "client.key");
+            Files.copy(certs.clientKey("us"), own.resolve("client.key"));
             target.awaitCaughtUp("open");
             assertThat(target.awaitState("secret", "refused", "default/secret").end()).isZero();
 
