@@ -35,7 +35,13 @@ tests:
       - {series: 'hadron_group_lag_messages{namespace="shop", group="connector~inbox~7~parked"}', values: 1x20}
       - {series: 'hadron_group_lag_seconds{namespace="shop", group="connector~inbox~7~parked"}', values: 900x20}
       - {series: 'hadron_group_lag_seconds{namespace="shop", group="connector~inbox~7~rate"}', values: 900x20}
+      - {series: 'hadron_mirror_problems{link="eu", namespace="shop", stream="orders"}', values: 1x10 0x10}
     alert_rule_test:
+      - eval_time: 8m
+        alertname: HadronMirrorHeldUp
+        exp_alerts:
+          - exp_labels: {severity: warning, link: eu}
+            exp_annotations: {summary: "Mirrors lack records, partitions or the progress of groups. See hadron link status eu."}
       - {eval_time: 15m, alertname: HadronGroupBehind, exp_alerts: []}
       - {eval_time: 15m, alertname: HadronConnectorBehind, exp_alerts: []}
       - eval_time: 15m

@@ -127,6 +127,13 @@ groups:
         annotations:
           summary: "Mirrors are more than a minute behind their source. See hadron link status {{ $labels.link }}."
 
+      - alert: HadronMirrorHeldUp
+        expr: sum by (link) (hadron_mirror_problems) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Mirrors lack records, partitions or the progress of groups. See hadron link status {{ $labels.link }}."
+
       - alert: HadronMirrorLostOffsets
         expr: >-
           sum by (link, namespace, stream) (hadron_mirror_lost_offsets)

@@ -29,6 +29,7 @@ final class LinkStatusCommand extends CliCommand {
                                             Math.round(1000 * row.path("lagSeconds").asDouble())),
                             true),
                     Column.number("LOST", "lostOffsets"),
+                    offsets("UNPROVEN AT", "unprovenAt"),
                     Column.text("PROBLEM", "problem"));
 
     @Parameters(

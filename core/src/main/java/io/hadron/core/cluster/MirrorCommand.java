@@ -68,9 +68,17 @@ public sealed interface MirrorCommand extends MetadataCommand {
         }
     }
 
-    /** Stops a partition's copy, with an audit record. The first reason stays. */
-    record Stopped(ObjectId stream, long epoch, int partition, MirrorState.Stop stop)
+    /**
+     * Stops a partition's copy, with an audit record. The first reason stays.
+     *
+     * @param term the sender's term. Any other term ignores the note: a deposed leader has an old
+     *     end, which its source may call stale
+     */
+    record Stopped(ObjectId stream, long epoch, int partition, long term, MirrorState.Stop stop)
             implements Note {}
+
+    /** Stores an offset at which the copy went on without a checked proof. */
+    record Unproven(ObjectId stream, long epoch, int partition, long offset) implements Note {}
 
     /** Raises a partition's total of lost offsets, with an audit record. */
     record Lost(ObjectId stream, long epoch, int partition, long total) implements Note {}

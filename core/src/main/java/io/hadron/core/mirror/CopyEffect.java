@@ -17,7 +17,7 @@ public sealed interface CopyEffect {
     /** Store the stop in the metadata. Repeat the command until the metadata show it. */
     record Stop(CopyState state, String problem) implements CopyEffect {}
 
-    /** Audit that the source had deleted offsets before they were copied. */
+    /** Report that the source had deleted offsets before they were copied. */
     record Lost(long offsets) implements CopyEffect {}
 
     /** Audit that the copy goes on without a checked proof. */

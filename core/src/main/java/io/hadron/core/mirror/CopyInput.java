@@ -18,6 +18,9 @@ public sealed interface CopyInput {
     /** The mirror has reported its committed end outside an attempt, for the status. */
     record Found(long end, long lostOffsets) implements CopyInput {}
 
+    /** The mirror has got its first source, or another one. */
+    record SourceChanged() implements CopyInput {}
+
     /** An answer to an effect. */
     sealed interface OfAttempt extends CopyInput {
         long attempt();
@@ -36,8 +39,16 @@ public sealed interface CopyInput {
     /**
      * The source has sent its committed end, and the batches from {@code offset} up to {@code
      * next}.
+     *
+     * @param sourceFirst the first offset that the source still has
      */
-    record Pushed(long attempt, long offset, long next, long sourceEnd) implements OfAttempt {}
+    record Pushed(long attempt, long offset, long next, long sourceEnd, long sourceFirst)
+            implements OfAttempt {
+        /** A push of a source that has deleted nothing. */
+        public Pushed(long attempt, long offset, long next, long sourceEnd) {
+            this(attempt, offset, next, sourceEnd, 0);
+        }
+    }
 
     /** The channel from the source has ended, or did not open. */
     record SourceFailed(long attempt, CopyState state, String problem) implements OfAttempt {}

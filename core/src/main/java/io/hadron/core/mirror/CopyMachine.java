@@ -21,6 +21,8 @@ public final class CopyMachine {
     private static final long SILENCE_MS = 10_000;
     private static final long FIRST_PAUSE_MS = 50;
     private static final long LONGEST_PAUSE_MS = 5_000;
+    private static final String EMPTY_SOURCE =
+            "the source is a mirror that has copied nothing: check its link, and that the mirrors form no cycle";
 
     private enum Phase {
         WAITING,
@@ -46,7 +48,12 @@ public final class CopyMachine {
     private long heardMs;
     private long pauseMs;
     private long notBeforeMs = Long.MIN_VALUE;
-    private long unprovenAt = -1;
+    private long unprovenAt;
+
+    /** Why the source could not check the proof of this attempt; empty after the first push. */
+    private String unproven = "";
+
+    private boolean newSource;
 
     /**
      * @param heldAtMs when the mirror last held all that the source had, as the metadata say
@@ -64,6 +71,10 @@ public final class CopyMachine {
             case CopyInput.Barred(CopyState why, String text) -> barred(why, text);
             case CopyInput.Found found ->
                     isRunning(attempt) ? List.of() : reach(found.end(), found.lostOffsets());
+            case CopyInput.SourceChanged _ -> {
+                newSource = true;
+                yield List.of();
+            }
             case CopyInput.Stored stored -> stored(stored);
             case CopyInput.Opened opened -> opened(opened.unproven());
             case CopyInput.Pushed pushed -> pushed(pushed, nowMs);
@@ -121,14 +132,11 @@ public final class CopyMachine {
         return effects;
     }
 
-    private List<CopyEffect> opened(String unproven) {
+    private List<CopyEffect> opened(String whyUnproven) {
         Invariant.check(phase == Phase.OPENING, "an attempt opens one channel");
         phase = Phase.READING;
-        if (unproven.isEmpty() || unprovenAt == end) {
-            return List.of();
-        }
-        unprovenAt = end;
-        return List.of(new CopyEffect.Unproven(unproven));
+        unproven = whyUnproven;
+        return List.of();
     }
 
     private List<CopyEffect> pushed(CopyInput.Pushed push, long nowMs) {
@@ -138,7 +146,27 @@ public final class CopyMachine {
                     "the source has sent offset " + push.offset() + " out of turn",
                     nowMs);
         }
-        show(CopyState.COPYING, "");
+        List<CopyEffect> effects = new ArrayList<>();
+        if (!unproven.isEmpty()) {
+            // Any busy stream would pass otherwise. A quiet stream that retention has emptied
+            // begins at the mirror's end.
+            if (newSource && push.sourceFirst() > end) {
+                return stop(
+                        CopyState.DIVERGED,
+                        "the new source begins at offset "
+                                + push.sourceFirst()
+                                + ", but the mirror ends at "
+                                + end);
+            }
+            if (unprovenAt < end) {
+                unprovenAt = end;
+                effects.add(new CopyEffect.Unproven(unproven));
+            }
+            unproven = "";
+        }
+        newSource = false;
+        // Every other log begins with the start of a term.
+        show(CopyState.COPYING, push.sourceEnd() == 0 ? EMPTY_SOURCE : "");
         next = push.next();
         sourceEnd = push.sourceEnd();
         heardMs = nowMs;
@@ -147,7 +175,10 @@ public final class CopyMachine {
         if (end >= sourceEnd) {
             worked();
         }
-        return next > push.offset() ? List.of(new CopyEffect.Import(attempt)) : List.of();
+        if (next > push.offset()) {
+            effects.add(new CopyEffect.Import(attempt));
+        }
+        return effects;
     }
 
     private List<CopyEffect> sourceFailed(CopyState why, String text, long nowMs) {
@@ -200,6 +231,16 @@ public final class CopyMachine {
         return attempt;
     }
 
+    /** Returns true until a changed source has continued the copy. */
+    public boolean hasNewSource() {
+        return newSource;
+    }
+
+    /** Returns the last offset at which the copy went on without a checked proof; 0 = none. */
+    public long unprovenAt() {
+        return unprovenAt;
+    }
+
     public long heldAtMs() {
         return lag.heldAtMs();
     }
@@ -225,6 +266,11 @@ public final class CopyMachine {
         }
         boolean current = end >= sourceEnd && silentMs <= CURRENT_MS;
         return new CopyStatus(
-                state, end, sourceEnd, current ? 0 : lagMs, lostOffsets, mirrorProblem);
+                state,
+                end,
+                sourceEnd,
+                current ? 0 : lagMs,
+                lostOffsets,
+                mirrorProblem.isEmpty() ? problem : mirrorProblem);
     }
 }

@@ -58,12 +58,26 @@ public record MirrorState(
      * @param lostOffsets the offsets that the source deleted before they were copied
      * @param heldAtMs a time at which the partition held all records of its source; 0 = none is
      *     known
+     * @param unprovenAt the last offset at which the copy went on without a checked proof; 0 = none
      */
-    public record Part(@Nullable Stop stop, long lostOffsets, long heldAtMs) {
-        public static final Part NONE = new Part(null, 0, 0);
+    public record Part(@Nullable Stop stop, long lostOffsets, long heldAtMs, long unprovenAt) {
+        public static final Part NONE = new Part(null, 0, 0, 0);
 
         public Part withStop(@Nullable Stop next) {
-            return new Part(next, lostOffsets, heldAtMs);
+            return new Part(next, lostOffsets, heldAtMs, unprovenAt);
+        }
+
+        public Part withLostOffsets(long total) {
+            return new Part(stop, total, heldAtMs, unprovenAt);
+        }
+
+        public Part withHeldAt(long timeMs) {
+            return new Part(stop, lostOffsets, timeMs, unprovenAt);
+        }
+
+        /** An earlier offset changes nothing. */
+        public Part withUnprovenAt(long offset) {
+            return new Part(stop, lostOffsets, heldAtMs, Math.max(unprovenAt, offset));
         }
     }
 

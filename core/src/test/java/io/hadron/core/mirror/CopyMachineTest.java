@@ -70,6 +70,26 @@ class CopyMachineTest {
         assertThat(machine.step(new Pushed(2, 5, 9, 9), 0)).containsExactly(new CopyEffect.Close());
     }
 
+    private List<CopyEffect> pushUnproven(long end, long sourceFirst) {
+        machine.step(new SourceFailed(machine.attempt(), CopyState.UNREACHABLE, "reset"), 0);
+        machine.step(new Admitted(), 9_000);
+        long attempt = machine.attempt();
+        machine.step(new Stored(attempt, end, 0), 9_000);
+        machine.step(new Opened(attempt, "trimmed"), 9_000);
+        return machine.step(new Pushed(attempt, end, end, 99, sourceFirst), 9_000);
+    }
+
+    @Test
+    void onlyAKnownSourceMaySkipOffsetsWithoutAProof() {
+        machine.step(new CopyInput.SourceChanged(), 0);
+        assertThat(pushUnproven(4, 4)).containsExactly(new CopyEffect.Unproven("trimmed"));
+        assertThat(pushUnproven(4, 9)).isEmpty();
+        machine.step(new CopyInput.SourceChanged(), 0);
+        pushUnproven(5, 9);
+        assertThat(machine.status(9_000).state()).isEqualTo(CopyState.DIVERGED);
+        assertThat(machine.unprovenAt()).isEqualTo(4);
+    }
+
     @Test
     void aStopIsFinal() {
         open(4, 0);

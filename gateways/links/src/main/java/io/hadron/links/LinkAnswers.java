@@ -80,14 +80,7 @@ record LinkAnswers(LinkHost host, NodeLinks links) implements LinkDesk {
                     new SourceProbe(links.thread, link, copies)
                             .run(probe == LinkProbe.SOURCE_AND_PROGRESS));
         }
-        return CompletableFuture.completedFuture(
-                copies.stream()
-                        .map(copy ->
-                                StatusRows.troubled(
-                                                StatusRows.of(copy),
-                                                link.progress.problem(copy.mirror()))
-                                        .build())
-                        .toList());
+        return CompletableFuture.completedFuture(copies.stream().map(link::lastSeen).toList());
     }
 
     @Override
@@ -112,6 +105,8 @@ record LinkAnswers(LinkHost host, NodeLinks links) implements LinkDesk {
                                             + link.name()
                                             + " is "
                                             + why.state().word()
+                                            + ": node "
+                                            + host.self()
                                             + ": "
                                             + why.problem())
                             .setAdvice(

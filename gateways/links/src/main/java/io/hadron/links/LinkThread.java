@@ -48,7 +48,7 @@ final class LinkThread implements Executor, AutoCloseable {
     private static void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("the copier of links met a defect", e);
         }
     }

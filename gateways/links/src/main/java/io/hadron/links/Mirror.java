@@ -81,6 +81,10 @@ record Mirror(StreamInfo stream, MirrorSpec.Linked spec) {
                 : new Barred(CopyState.valueOf(stop.reason().name()), stop.problem());
     }
 
+    long unprovenAt(int partition) {
+        return stream.copy().part(partition).unprovenAt();
+    }
+
     long lostOffsets(int partition) {
         return stream.copy().part(partition).lostOffsets();
     }

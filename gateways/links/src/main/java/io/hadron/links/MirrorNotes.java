@@ -48,14 +48,21 @@ final class MirrorNotes {
         this.host = host;
     }
 
-    void follow(Mirror mirror, SourceView view) {
+    void follow(PartitionCopy copy, SourceView view) {
+        Mirror mirror = copy.mirror();
         StreamMetadata source = view.stream(mirror);
         SourceSight sight = view.sight(mirror);
         if (source == null || !sight.fits(mirror.pin())) {
             return;
         }
+        // Partitions cannot be taken back, so a changed source must first continue the copy.
+        int present = mirror.stream().spec().partitions();
+        int partitions =
+                mirror.epoch() == 0 || copy.status().state() == CopyState.COPYING
+                        ? sight.partitions()
+                        : present;
         if (mirror.pin() == null
-                || sight.partitions() > mirror.stream().spec().partitions()
+                || partitions > present
                 || !mirror.hasLimit(source.maxRecordBytes())) {
             var pin = new MirrorState.Pin(UUID.fromString(sight.clusterId()), sight.streamId());
             (mirror.obstacle().isEmpty() ? pins : hindered)
@@ -65,7 +72,7 @@ final class MirrorNotes {
                                     mirror.id(),
                                     mirror.epoch(),
                                     pin,
-                                    sight.partitions(),
+                                    partitions,
                                     new DataSize(source.maxRecordBytes())));
         }
     }
@@ -104,7 +111,15 @@ final class MirrorNotes {
             var stop =
                     new MirrorState.Stop(
                             MirrorState.Reason.valueOf(status.state().name()), status.problem());
-            notes.add(new MirrorCommand.Stopped(mirror.id(), mirror.epoch(), copy.partition, stop));
+            notes.add(
+                    new MirrorCommand.Stopped(
+                            mirror.id(), mirror.epoch(), copy.partition, copy.term, stop));
+        }
+        long unprovenAt = copy.machine.unprovenAt();
+        if (unprovenAt > mirror.unprovenAt(copy.partition)) {
+            notes.add(
+                    new MirrorCommand.Unproven(
+                            mirror.id(), mirror.epoch(), copy.partition, unprovenAt));
         }
         long lost = mirror.lostOffsets(copy.partition);
         // A mirror that is slower than retention loses offsets all the time.

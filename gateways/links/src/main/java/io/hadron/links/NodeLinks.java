@@ -92,12 +92,12 @@ final class NodeLinks implements AutoCloseable {
             for (ControlGroup group : mirror.groups(view)) {
                 if (group.leader().equals(host.self()) && group.isEstablished()) {
                     PartitionCopy copy = copies.get(group.id().value());
-                    if (copy == null || copy.mirror().epoch() != mirror.epoch()) {
-                        long heldAtMs =
-                                copy == null
-                                        ? LinkThread.nowMs() - mirror.storedLagMs(group.partition())
-                                        : copy.machine.heldAtMs();
+                    if (copy == null) {
+                        long heldAtMs = LinkThread.nowMs() - mirror.storedLagMs(group.partition());
                         copy = new PartitionCopy(host, thread, mirror, group, heldAtMs);
+                    } else if (copy.mirror().epoch() != mirror.epoch()
+                            || copy.term != group.term()) {
+                        copy = copy.successor(mirror, group);
                     } else {
                         copies.remove(copy.group);
                     }
@@ -128,8 +128,7 @@ final class NodeLinks implements AutoCloseable {
     /** Returns the rows for the metrics. Any other thread. */
     List<MirrorStatus> sample() {
         return isRunning()
-                ? thread.ask(() ->
-                        copies.values().stream().map(copy -> StatusRows.of(copy).build()).toList())
+                ? thread.ask(() -> links.values().stream().flatMap(RunningLink::lastSeen).toList())
                 : List.of();
     }
 

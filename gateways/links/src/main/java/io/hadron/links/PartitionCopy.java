@@ -17,6 +17,7 @@ import io.hadron.core.mirror.CopyMachine;
 import io.hadron.core.mirror.CopyState;
 import io.hadron.core.mirror.CopyStatus;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.NodeId;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.wire.Failure;
@@ -42,6 +43,7 @@ final class PartitionCopy {
 
     final long group;
     final int partition;
+    final long term;
     final CopyMachine machine;
     private final LinkHost host;
     private final LinkThread thread;
@@ -59,6 +61,7 @@ final class PartitionCopy {
         this.mirror = mirror;
         this.group = group.id().value();
         this.partition = group.partition();
+        this.term = group.term();
         this.machine = new CopyMachine(heldAtMs);
     }
 
@@ -73,11 +76,29 @@ final class PartitionCopy {
     /** Returns the source's term of the open channel, or -1. Any thread. */
     long provenTerm() {
         Listener open = listener;
-        return open == null ? -1 : open.term;
+        return open == null ? -1 : open.sourceTerm;
+    }
+
+    /** Returns the copy for another term or epoch. */
+    PartitionCopy successor(Mirror now, ControlGroup led) {
+        var next = new PartitionCopy(host, thread, now, led, machine.heldAtMs());
+        if (machine.hasNewSource()
+                || !now.link().equals(mirror.link())
+                || !now.source().equals(mirror.source())) {
+            next.step(new CopyInput.SourceChanged());
+        }
+        return next;
+    }
+
+    NodeId node() {
+        return host.self();
     }
 
     void update(Mirror now) {
         mirror = now;
+        if (now.pin() == null) {
+            step(new CopyInput.SourceChanged());
+        }
         Barred stop = now.stop(partition);
         if (stop != null) {
             step(stop);
@@ -134,22 +155,19 @@ final class PartitionCopy {
             case CopyEffect.Import _ ->
                     Objects.requireNonNull(way).queue().add(this, Objects.requireNonNull(part));
             case CopyEffect.Close _ -> close();
-            // MirrorNotes finds stops and losses in the status, and stores them.
+            // MirrorNotes finds stops and losses in the status. The metadata audit them.
             case CopyEffect.Stop(CopyState state, String problem) -> {
                 if (mirror.stop(partition) == null) {
-                    audit("MIRROR_STOPPED", state.word() + ": " + problem);
+                    warn(state.word() + ": " + problem);
                 }
             }
             case CopyEffect.Lost(long offsets) ->
-                    audit(
-                            "MIRROR_LOST_OFFSETS",
-                            "the source had deleted "
-                                    + offsets
-                                    + " offsets before they were copied");
-            case CopyEffect.Unproven(String reason) ->
-                    audit(
-                            "MIRROR_UNPROVEN",
-                            "the copy goes on without a proof of continuity: " + reason);
+                    warn("the source had deleted " + offsets + " offsets before they were copied");
+            case CopyEffect.Unproven(String reason) -> {
+                if (machine.unprovenAt() > mirror.unprovenAt(partition)) {
+                    auditUnproven("the copy goes on without a proof of continuity: " + reason);
+                }
+            }
         }
     }
 
@@ -172,7 +190,7 @@ final class PartitionCopy {
             Payload batches = host.buffers().allocate(part.batches().remaining());
             batches.bytes().put(0, part.batches(), part.batches().position(), batches.size());
             appendInAttempt(stored.getTerm(), batches, part.done());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             failed(e);
         }
     }
@@ -215,7 +233,7 @@ final class PartitionCopy {
         host.api().mirrorImports().append(request, batches, reply);
     }
 
-    private void failed(RuntimeException e) {
+    private void failed(Throwable e) {
         LOG.warn("mirror {}/{} repeats its attempt", mirror.name(), partition, e);
         step(new CopyInput.MirrorFailed(machine.attempt(), SourceErrors.cut(e.toString())));
     }
@@ -230,12 +248,16 @@ final class PartitionCopy {
         }
     }
 
-    private void audit(String method, String text) {
+    private void warn(String text) {
         LOG.warn("mirror {}/{}: {}", mirror.name(), partition, text);
+    }
+
+    private void auditUnproven(String text) {
+        warn(text);
         host.api()
                 .audit()
                 .record(
-                        AuditEvent.byNode(method, List.of("Stream/" + mirror.name()))
+                        AuditEvent.byNode("MIRROR_UNPROVEN", List.of("Stream/" + mirror.name()))
                                 .withDetail("partition " + partition + ": " + text));
     }
 
@@ -246,7 +268,7 @@ final class PartitionCopy {
     /** Runs on the client's event loop. */
     private final class Listener implements CopyListener {
         private final long attempt;
-        private volatile long term = -1;
+        private volatile long sourceTerm = -1;
 
         private Listener(long attempt) {
             this.attempt = attempt;
@@ -259,10 +281,14 @@ final class PartitionCopy {
 
         @Override
         public void pushed(CopiedPart part) {
-            term = part.source().term();
+            sourceTerm = part.source().term();
             var push =
                     new CopyInput.Pushed(
-                            attempt, part.offset(), part.next(), part.source().committedEnd());
+                            attempt,
+                            part.offset(),
+                            part.next(),
+                            part.source().committedEnd(),
+                            part.source().lowMark());
             thread.execute(() -> step(push, part));
         }
 
@@ -274,7 +300,7 @@ final class PartitionCopy {
 
         @Override
         public void failed(HadronException why) {
-            term = -1;
+            sourceTerm = -1;
             Barred barred = SourceErrors.of(why);
             thread.execute(() ->
                     step(new CopyInput.SourceFailed(attempt, barred.state(), barred.problem())));

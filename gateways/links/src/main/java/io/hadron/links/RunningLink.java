@@ -5,11 +5,13 @@ import io.hadron.core.mirror.CopyInput.Barred;
 import io.hadron.core.mirror.CopyState;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.LinkInfo;
+import io.hadron.proto.wire.MirrorStatus;
 import io.hadron.server.link.LinkHost;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,10 +131,19 @@ final class RunningLink {
                                         + mirror.name()
                                         + " form a cycle"));
             } else {
-                notes.follow(mirror, view);
+                notes.follow(copy, view);
                 copy.judged(view.judge(mirror, copy.partition), way);
             }
         }
+    }
+
+    /** Returns the status of a copy from memory. */
+    MirrorStatus lastSeen(PartitionCopy copy) {
+        return StatusRows.troubled(StatusRows.of(copy), progress.problem(copy.mirror())).build();
+    }
+
+    Stream<MirrorStatus> lastSeen() {
+        return copies.stream().map(this::lastSeen);
     }
 
     /** Ends all attempts. The result completes when the client has closed. */

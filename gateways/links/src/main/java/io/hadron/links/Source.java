@@ -83,7 +83,11 @@ final class Source implements AutoCloseable {
         if (closed) {
             throw HadronException.of(Fault.of(ErrorCode.UNAVAILABLE, "the link has changed"));
         }
-        LinkCredentials.Found now = credentials();
+        LinkCredentials.Found now =
+                LinkCredentials.find(
+                        host.config().links().directory(),
+                        link.spec().url(),
+                        link.spec().credentials());
         if (client != null && !now.equals(files)) {
             drop(client);
         }
@@ -96,18 +100,6 @@ final class Source implements AutoCloseable {
                             .connect();
         }
         return client;
-    }
-
-    private LinkCredentials.Found credentials() {
-        try {
-            return LinkCredentials.find(
-                    host.config().links().directory(),
-                    link.spec().url(),
-                    link.spec().credentials());
-        } catch (HadronException e) {
-            throw HadronException.of(
-                    Fault.of(e.code(), "node " + host.self() + ": " + e.fault().message()));
-        }
     }
 
     /** Each new client begins with another address. */

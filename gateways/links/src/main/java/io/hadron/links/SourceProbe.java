@@ -6,13 +6,16 @@ import io.hadron.core.mirror.CopyInput;
 import io.hadron.core.mirror.CopyInput.Barred;
 import io.hadron.core.mirror.CopyState;
 import io.hadron.core.mirror.CopyStatus;
+import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.MirrorStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -88,6 +91,12 @@ final class SourceProbe {
                                                     copies.get(i), attempts.get(i), problems))
                                     .toList());
             indexes().forEach(i -> StatusRows.troubled(rows.get(i), texts.get(i)));
+            Set<ObjectId> warned = new HashSet<>();
+            for (int i = 0; i < rows.size(); i++) {
+                if (warned.add(mirrors.get(i).id())) {
+                    rows.get(i).addAllWarnings(link.progress.warnings(mirrors.get(i)));
+                }
+            }
         }
         return rows.stream().map(MirrorStatus.Builder::build).toList();
     }

@@ -19,6 +19,11 @@ final class StatusRows {
                         .setState(status.state().word())
                         .setLagMs(status.lagMs())
                         .setProblem(status.problem());
+        row.setUnprovenAt(Math.max(row.getUnprovenAt(), copy.machine.unprovenAt()));
+        // Each node has its own credentials.
+        if (status.state() == CopyState.REFUSED) {
+            row.setProblem("node " + copy.node() + ": " + status.problem());
+        }
         if (status.end() >= 0) {
             row.setEnd(status.end()).setLostOffsets(status.lostOffsets());
         }
@@ -56,6 +61,7 @@ final class StatusRows {
                 .setLink(mirror.link())
                 .setSource(mirror.source())
                 .setLagMs(mirror.storedLagMs(partition))
-                .setLostOffsets(mirror.lostOffsets(partition));
+                .setLostOffsets(mirror.lostOffsets(partition))
+                .setUnprovenAt(mirror.unprovenAt(partition));
     }
 }

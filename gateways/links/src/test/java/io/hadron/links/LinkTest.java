@@ -75,6 +75,8 @@ class LinkTest {
 
         west.awaitCaughtUp("outage");
         assertThat(west.awaitState("outage", "copying", "").lostOffsets()).isEqualTo(2);
+        assertThat(LinkStatus.of(west, "outage").getFirst().path("unprovenAt").asLong())
+                .isEqualTo(before.end());
         assertThat(west.read("outage", 4)).endsWith(east.read("outage", 1).getFirst());
         assertThat(west.metrics(1))
                 .containsPattern("hadron_mirror_lost_offsets.link=\"outage\".* 2");
@@ -126,6 +128,32 @@ class LinkTest {
         west.awaitState("hen", "refused", "cycle");
         assertThatThrownBy(() -> west.awaitCaughtUp("late")).hasMessageContaining("is no mirror");
         assertThatThrownBy(() -> LinkStatus.of(west, "absent")).hasMessageContaining("no link");
+    }
+
+    @Test
+    void aWrongSourceAddsNeitherRecordsNorPartitions() {
+        mirrored("right", "partitions: 1");
+        east.apply("Stream", "wrong", "partitions: 1");
+        east.publish("wrong", "u", "v", "w", "x", "y", "z");
+        east.admin().trim("wrong", 0, 6);
+        east.apply("Stream", "wrong", "partitions: 2");
+
+        west.apply("Stream", "right", "mirror: {link: right, stream: default/wrong}");
+
+        west.awaitState("right", "diverged", "the new source begins at offset 6");
+        west.mirror(east, "right");
+        east.publish("right", "d");
+        west.awaitCaughtUp("right");
+        assertThat(west.read("right", 4)).isEqualTo(east.read("right", 4));
+    }
+
+    @Test
+    void aCycleOverTwoClustersIsAProblem() {
+        east.mirror(west, "ring");
+        west.mirror(east, "ring");
+
+        assertThat(west.awaitState("ring", "copying", "cycle").isCaughtUp()).isFalse();
+        assertThat(west.metrics(1)).containsPattern("hadron_mirror_problems.link=\"ring\".* 1");
     }
 
     @Test

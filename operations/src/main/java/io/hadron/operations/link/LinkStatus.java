@@ -33,6 +33,7 @@ public final class LinkStatus {
                 .put("lagRecords", known(row.lagRecords()))
                 .put("lagSeconds", row.lagMs() / 1000.0)
                 .put("lostOffsets", row.lostOffsets())
+                .put("unprovenAt", row.unprovenAt() == 0 ? null : Long.valueOf(row.unprovenAt()))
                 .put("problem", row.problem().isEmpty() ? null : row.problem())
                 .put("link", row.link())
                 .put("source", row.source());

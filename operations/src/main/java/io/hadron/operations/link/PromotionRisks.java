@@ -71,7 +71,9 @@ final class PromotionRisks {
                 known ? sourceEnd : -1,
                 row.lagMs(),
                 row.lostOffsets(),
-                known ? row.problem() : "the source did not confirm its end");
+                known ? row.problem() : "the source did not confirm its end",
+                row.unprovenAt(),
+                row.warnings());
     }
 
     List<Long> ends(String stream) {

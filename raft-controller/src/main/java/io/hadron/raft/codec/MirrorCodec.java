@@ -93,7 +93,8 @@ final class MirrorCodec {
         CrcMirrorPart.Builder out =
                 CrcMirrorPart.newBuilder()
                         .setLostOffsets(part.lostOffsets())
-                        .setHeldAtMs(part.heldAtMs());
+                        .setHeldAtMs(part.heldAtMs())
+                        .setUnprovenAt(part.unprovenAt());
         MirrorState.Stop stop = part.stop();
         return stop != null ? out.setStop(encode(stop)) : out;
     }
@@ -106,7 +107,8 @@ final class MirrorCodec {
                     new MirrorState.Part(
                             part.hasStop() ? decode(part.getStop()) : null,
                             part.getLostOffsets(),
-                            part.getHeldAtMs()));
+                            part.getHeldAtMs(),
+                            part.getUnprovenAt()));
         }
         return new MirrorState(
                 state.getEpoch(),
@@ -174,7 +176,11 @@ final class MirrorCodec {
                                     .setMaxRecordBytes(source.maxRecordSize().bytes())
                                     .setObstacle(source.obstacle()));
             case MirrorCommand.Stopped end ->
-                    out.setPartition(end.partition()).setStopped(encode(end.stop()));
+                    out.setPartition(end.partition())
+                            .setTerm(end.term())
+                            .setStopped(encode(end.stop()));
+            case MirrorCommand.Unproven at ->
+                    out.setPartition(at.partition()).setUnprovenAt(at.offset());
             case MirrorCommand.Lost lost ->
                     out.setPartition(lost.partition()).setLostTotal(lost.total());
             case MirrorCommand.Held held ->
@@ -197,7 +203,10 @@ final class MirrorCodec {
                             new DataSize(source.getMaxRecordBytes()),
                             source.getObstacle());
             case STOPPED ->
-                    new MirrorCommand.Stopped(stream, epoch, partition, decode(note.getStopped()));
+                    new MirrorCommand.Stopped(
+                            stream, epoch, partition, note.getTerm(), decode(note.getStopped()));
+            case UNPROVEN_AT ->
+                    new MirrorCommand.Unproven(stream, epoch, partition, note.getUnprovenAt());
             case LOST_TOTAL ->
                     new MirrorCommand.Lost(stream, epoch, partition, note.getLostTotal());
             case HELD_AT_MS -> new MirrorCommand.Held(stream, epoch, partition, note.getHeldAtMs());

@@ -45,9 +45,10 @@ class MirrorCodecTest {
                         List.of(
                                 new MirrorCommand.Pinned(ID, 1, PIN, 2, new DataSize(9), "o"),
                                 new MirrorCommand.Lost(ID, 1, 1, 7),
-                                new MirrorCommand.Held(ID, 1, 1, 8)));
+                                new MirrorCommand.Held(ID, 1, 1, 8),
+                                new MirrorCommand.Unproven(ID, 1, 1, 9)));
         for (MirrorState.Reason reason : MirrorState.Reason.values()) {
-            notes.add(new MirrorCommand.Stopped(ID, 1, 1, new MirrorState.Stop(reason, "p")));
+            notes.add(new MirrorCommand.Stopped(ID, 1, 1, 6, new MirrorState.Stop(reason, "p")));
         }
         ChangeSet link =
                 ChangeSet.apply(
@@ -70,19 +71,21 @@ class MirrorCodecTest {
         assertThat(all.toString())
                 .isEqualToIgnoringWhitespace(
                         """
-                        a20199010a31090300000000000000100122240a1b090100000000000000110200000000
+                        a201b0010a31090300000000000000100122240a1b090100000000000000110200000000
                         0000001904000000000000001002180922016f0a0f090300000000000000100118013007
-                        0a0f0903000000000000001001180138080a14090300000000000000100118012a050801
-                        1201700a14090300000000000000100118012a0508021201700a14090300000000000000
-                        100118012a0508031201701005aa01150a0f09030000000000000010021a020c01100118
-                        05121a12120a05080d1a016c6a090a0168120163188010220030053a00
+                        0a0f0903000000000000001001180138080a0f0903000000000000001001180140090a16
+                        090300000000000000100118012a05080112017048060a16090300000000000000100118
+                        012a05080212017048060a16090300000000000000100118012a05080312017048061005
+                        aa01150a0f09030000000000000010021a020c0110011805121a12120a05080d1a016c6a
+                        090a0168120163188010220030053a00
                         """);
     }
 
     @Test
     void objectsKeepTheirBytes() {
         ObjectMeta meta = ObjectMeta.created(ID, Labels.NONE, null, 0);
-        var part = new MirrorState.Part(new MirrorState.Stop(MirrorState.Reason.STALE, "p"), 7, 8);
+        var part =
+                new MirrorState.Part(new MirrorState.Stop(MirrorState.Reason.STALE, "p"), 7, 8, 9);
         StringBuilder all = new StringBuilder();
         for (SchemaObject object :
                 List.of(
@@ -108,13 +111,13 @@ class MirrorCodecTest {
         assertThat(all.toString())
                 .isEqualToIgnoringWhitespace(
                         """
-                        1a1e0a05080d1a016c11030000000000000018018201090a01681201631880101a610a08
+                        1a1e0a05080d1a016c11030000000000000018018201090a01681201631880101a630a08
                         08021201611a016211030000000000000018014216080110011801308080404a0a0a016c
-                        1a03612f6220018a01310801121b09010000000000000011020000000000000019040000
-                        00000000001a016f220d080112050803120170180720081a290a0808021201611a016211
-                        03000000000000001801420a080110011801308080408a01052a031201741a3b0a080803
-                        1201611a016211030000000000000018014a1b0a0162100118e807200a28e80730e0d403
-                        40c0843d500160017001510300000000000000
+                        1a03612f6220018a01330801121b09010000000000000011020000000000000019040000
+                        00000000001a016f220f0801120508031201701807200828091a290a0808021201611a01
+                        621103000000000000001801420a080110011801308080408a01052a031201741a3b0a08
+                        08031201611a016211030000000000000018014a1b0a0162100118e807200a28e80730e0
+                        d40340c0843d500160017001510300000000000000
                         """);
     }
 }

@@ -25,6 +25,10 @@ final class MirrorCollector implements MultiCollector {
                         "hadron_mirror_lag_seconds",
                         "Time since a mirror held all that its source had");
         var stopped = gauge("hadron_mirror_stopped", "Partitions whose copy has stopped for good");
+        var problems =
+                gauge(
+                        "hadron_mirror_problems",
+                        "Partitions that reach their source, but have a problem");
         var lost =
                 gauge(
                         "hadron_mirror_lost_offsets",
@@ -57,8 +61,13 @@ final class MirrorCollector implements MultiCollector {
                     labels,
                     rows.stream().mapToLong(MirrorStatus::getLagMs).max().orElse(0) / 1000.0);
             add(stopped, labels, sum(rows, row -> CopyState.namesStop(row.getState()) ? 1 : 0));
+            add(
+                    problems,
+                    labels,
+                    sum(rows, row -> row.hasSourceEnd() && !row.getProblem().isEmpty() ? 1 : 0));
         }
-        return MetricSnapshots.of(records.build(), seconds.build(), stopped.build(), lost.build());
+        return MetricSnapshots.of(
+                records.build(), seconds.build(), stopped.build(), lost.build(), problems.build());
     }
 
     private static double sum(List<MirrorStatus> rows, ToLongFunction<MirrorStatus> figure) {

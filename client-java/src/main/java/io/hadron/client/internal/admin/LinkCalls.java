@@ -100,6 +100,8 @@ public final class LinkCalls {
                 row.hasSourceEnd() ? row.getSourceEnd() : -1,
                 row.getLagMs(),
                 row.getLostOffsets(),
-                row.getProblem());
+                row.getProblem(),
+                row.getUnprovenAt(),
+                row.getWarningsList());
     }
 }

@@ -9,6 +9,8 @@ import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.AuditRecord;
+import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.MirrorState.Part;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,16 +112,25 @@ final class MirrorReports {
         void take(MirrorCommand.Note note) {
             switch (note) {
                 case MirrorCommand.Pinned source -> follow(source);
-                case MirrorCommand.Stopped end -> stop(end.partition(), end.stop());
-                case MirrorCommand.Lost lost -> lose(lost.partition(), lost.total());
-                case MirrorCommand.Held held -> {
-                    Part part = part(held.partition());
-                    if (part != null) {
-                        parts.put(
-                                held.partition(),
-                                new Part(part.stop(), part.lostOffsets(), held.atMs()));
+                case MirrorCommand.Stopped end -> {
+                    ControlGroup group =
+                            state.controlGroup(ControlGroupKind.SPC, before.id(), end.partition());
+                    if (group != null && group.term() == end.term()) {
+                        stop(end.partition(), end.stop());
                     }
                 }
+                case MirrorCommand.Lost lost -> lose(lost.partition(), lost.total());
+                case MirrorCommand.Held held ->
+                        change(held.partition(), part -> part.withHeldAt(held.atMs()));
+                case MirrorCommand.Unproven at ->
+                        change(at.partition(), part -> part.withUnprovenAt(at.offset()));
+            }
+        }
+
+        private void change(int partition, UnaryOperator<Part> change) {
+            Part part = part(partition);
+            if (part != null) {
+                parts.put(partition, change.apply(part));
             }
         }
 
@@ -167,7 +179,7 @@ final class MirrorReports {
         private void lose(int partition, long total) {
             Part part = part(partition);
             if (part != null && total > part.lostOffsets()) {
-                parts.put(partition, new Part(part.stop(), total, part.heldAtMs()));
+                parts.put(partition, part.withLostOffsets(total));
                 note(
                         partition,
                         "missed "

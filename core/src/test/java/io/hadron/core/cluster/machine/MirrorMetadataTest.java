@@ -144,13 +144,21 @@ class MirrorMetadataTest {
     }
 
     @Test
+    void aLeaderOfAnotherTermStopsNothingAndLowersNoOffset() {
+        ObjectId id = stream("orders").id();
+        report(new MirrorCommand.Unproven(id, 0, 0, 9));
+        report(new Stopped(id, 0, 0, 2, DIVERGED), new MirrorCommand.Unproven(id, 0, 0, 4));
+        assertThat(stream("orders").copy().part(0)).isEqualTo(new MirrorState.Part(null, 0, 0, 9));
+    }
+
+    @Test
     void stopsAndLossesAreAuditedOnce() {
         ObjectId id = stream("orders").id();
         long schema = state.schemaVersion();
-        report(new Lost(id, 0, 0, 7), new Stopped(id, 0, 0, DIVERGED), new Held(id, 0, 0, 99));
-        report(new Lost(id, 0, 0, 7), new Stopped(id, 0, 0, GONE), new Lost(id, 0, 1, 3));
+        report(new Lost(id, 0, 0, 7), new Stopped(id, 0, 0, 1, DIVERGED), new Held(id, 0, 0, 99));
+        report(new Lost(id, 0, 0, 7), new Stopped(id, 0, 0, 1, GONE), new Lost(id, 0, 1, 3));
         assertThat(stream("orders").copy().parts())
-                .isEqualTo(Map.of(0, new MirrorState.Part(DIVERGED, 7, 99)));
+                .isEqualTo(Map.of(0, new MirrorState.Part(DIVERGED, 7, 99, 0)));
         assertThat(audited(AuditRecord.Action.MIRROR_INCOMPLETE))
                 .singleElement()
                 .asString()
@@ -165,9 +173,10 @@ class MirrorMetadataTest {
     @Test
     void anotherUrlKeepsThePinAndAnotherSourceClearsIt() {
         ObjectId id = stream("orders").id();
-        report(pinned("orders", 2), new Stopped(id, 0, 0, GONE), new Stopped(id, 0, 1, DIVERGED));
+        report(pinned("orders", 2));
+        report(new Stopped(id, 0, 0, 1, GONE), new Stopped(id, 0, 1, 1, DIVERGED));
         apply(link("eu", "b"));
-        report(new Stopped(id, 0, 0, GONE));
+        report(new Stopped(id, 0, 0, 1, GONE));
         assertThat(stream("orders").copy().pin()).isEqualTo(SOURCE);
         assertThat(stream("orders").copy().parts().values())
                 .extracting(MirrorState.Part::stop)

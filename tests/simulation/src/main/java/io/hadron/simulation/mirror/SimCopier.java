@@ -133,7 +133,7 @@ final class SimCopier {
             notes.add(new MirrorCommand.Lost(stream.id(), known.epoch(), 0, lost));
         }
         if (stop != null) {
-            notes.add(new MirrorCommand.Stopped(stream.id(), known.epoch(), 0, stop));
+            notes.add(new MirrorCommand.Stopped(stream.id(), known.epoch(), 0, term, stop));
         }
         if (!notes.isEmpty()) {
             nextReportMs = now() + REPORT_MS;
