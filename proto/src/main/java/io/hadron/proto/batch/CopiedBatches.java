@@ -3,6 +3,7 @@ package io.hadron.proto.batch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.zip.CRC32C;
 
@@ -115,11 +116,39 @@ public final class CopiedBatches {
         return parts;
     }
 
+    /**
+     * Passes on the batches that a backup saves, and returns its new proof. The proof ends at
+     * {@code settledEnd}, since the next point reads the later batches again.
+     *
+     * @param open tells by its base offset whether a batch was undecided at {@code end}; such a
+     *     batch becomes a gap, whatever its outcome
+     */
+    public static Continuity save(
+            ByteBuffer batches,
+            Continuity proof,
+            long settledEnd,
+            long end,
+            LongPredicate open,
+            Consumer<ByteBuffer> out) {
+        Continuity next = proof;
+        for (ByteBuffer batch : between(batches, 0, settledEnd, offset -> false)) {
+            out.accept(batch);
+            next = next.after(batch);
+        }
+        between(batches, settledEnd, end, open).forEach(out);
+        return next;
+    }
+
     /** Returns the batches that take a new copy from offset 0 to the first offset of its source. */
     public static List<ByteBuffer> leadIn(long first) {
+        return leadIn(first, 0);
+    }
+
+    /** As above, for the copy of a compacted log with this {@link Continuity#cleanEnd}. */
+    public static List<ByteBuffer> leadIn(long first, long cleanEnd) {
         List<ByteBuffer> parts = new ArrayList<>();
         if (first > 0) {
-            parts.add(new Landmark(ControlBatch.LOST, first, 0).at(0, 0));
+            parts.add(new Landmark(ControlBatch.LOST, first, cleanEnd).at(0, 0));
         }
         for (long at = 1; at < first; at += GapBatch.MOST_OFFSETS) {
             parts.add(gap(at, Math.min(first, at + GapBatch.MOST_OFFSETS), 0));

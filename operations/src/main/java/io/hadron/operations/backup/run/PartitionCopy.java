@@ -59,19 +59,15 @@ final class PartitionCopy {
         return new CopyRequest(stream.id(), index, proof, proof.end(), until, true);
     }
 
-    /**
-     * Writes batches up to {@code until}. The intents that were open at the end become gaps,
-     * whatever their outcome.
-     */
     void write(ByteBuffer batches, PartitionEnd end, long until, PointWriter writer) {
-        for (ByteBuffer batch : CopiedBatches.between(batches, 0, end.settledEnd(), _ -> false)) {
-            writer.add(stream.id(), index, batch);
-            proof = proof.after(batch);
-        }
-        for (ByteBuffer batch :
-                CopiedBatches.between(batches, end.settledEnd(), until, end.open()::contains)) {
-            writer.add(stream.id(), index, batch);
-        }
+        proof =
+                CopiedBatches.save(
+                        batches,
+                        proof,
+                        end.settledEnd(),
+                        until,
+                        end.open()::contains,
+                        batch -> writer.add(stream.id(), index, batch));
     }
 
     void provenIn(long term) {

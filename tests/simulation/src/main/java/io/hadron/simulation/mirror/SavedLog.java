@@ -54,11 +54,9 @@ final class SavedLog {
     private void write(ByteBuffer pushed, PartitionEnd end) {
         long settled =
                 scene.bug == PlantedBug.BACKUP_FORGETS_INTENTS ? end.end() : end.settledEnd();
-        for (ByteBuffer batch : CopiedBatches.between(pushed, 0, settled, _ -> false)) {
-            add(batch);
-            proof = proof.after(batch);
-        }
-        CopiedBatches.between(pushed, settled, end.end(), end.open()::contains).forEach(this::add);
+        proof =
+                CopiedBatches.save(
+                        pushed, proof, settled, end.end(), end.open()::contains, this::add);
     }
 
     private void add(ByteBuffer batch) {
@@ -70,7 +68,7 @@ final class SavedLog {
     /** Completes a point, and returns the batches that its restore imports. */
     List<ByteBuffer> save(PartitionEnd cut, long lowMarkAfter) {
         first = cut.first(first, proof.lostEnd(), lowMarkAfter);
-        List<ByteBuffer> all = new ArrayList<>(CopiedBatches.leadIn(first));
+        List<ByteBuffer> all = new ArrayList<>(CopiedBatches.leadIn(first, proof.cleanEnd()));
         batches.values()
                 .forEach(batch ->
                         all.addAll(CopiedBatches.between(batch, first, cut.end(), _ -> false)));
