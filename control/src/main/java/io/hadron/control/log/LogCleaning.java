@@ -8,8 +8,6 @@ import io.hadron.storage.StoreOp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +20,23 @@ public final class LogCleaning {
      */
     private static final byte[] MARKS = "rc".getBytes(StandardCharsets.US_ASCII);
 
+    /** The keeper of a replica's marks. */
+    public interface Listener {
+        /** Handles a message of the present term. */
+        void received(NodeId from, PeerMessage.Cleaning message);
+
+        /** This leader is about to send the batches from an offset on. */
+        void sending(NodeId to, long base);
+
+        /** The current write holds another replica's batches up to an offset. */
+        void arrived(long end);
+    }
+
     private final ReplicaLog log;
     private final LogEffects effects;
     private final OtherReplicas others;
     private @Nullable LowMarkPoll lowMarks;
-    private BiConsumer<NodeId, PeerMessage.Cleaning> listener = (_, _) -> {};
-    private Consumer<NodeId> onCaughtUp = _ -> {};
+    private @Nullable Listener listener;
     private int passes;
 
     LogCleaning(LogEffects effects, OtherReplicas others) {
@@ -44,25 +53,27 @@ public final class LogCleaning {
         return lowMarks;
     }
 
-    /** Sets the receiver for the messages of the present term. */
-    public void listen(BiConsumer<NodeId, PeerMessage.Cleaning> receiver) {
-        listener = receiver;
+    public void listen(Listener keeper) {
+        listener = keeper;
     }
 
-    /** Sets the receiver for the learners that have got this leader's log. */
-    public void onCaughtUp(Consumer<NodeId> receiver) {
-        onCaughtUp = receiver;
+    void sending(NodeId to, PeerMessage header) {
+        if (listener != null && header instanceof PeerMessage.Entries entries) {
+            listener.sending(to, entries.base());
+        }
     }
 
-    void caughtUp(NodeId learner) {
-        onCaughtUp.accept(learner);
+    void arrived(long end) {
+        if (listener != null) {
+            listener.arrived(end);
+        }
     }
 
     void received(NodeId from, PeerMessage.Cleaning message) {
         if (message.term() == LowMarkPoll.NO_TERM) {
             lowMarks().received(from, message);
-        } else if (message.term() == log.term()) {
-            listener.accept(from, message);
+        } else if (listener != null && message.term() == log.term()) {
+            listener.received(from, message);
         }
     }
 

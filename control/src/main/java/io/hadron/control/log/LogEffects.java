@@ -29,7 +29,10 @@ record LogEffects(
                             () -> log.durable(new ReplicationInput.FencePersisted(fence.term())));
             case ReplicationEffect.Send send -> sender.send(send.to(), send.message());
             case ReplicationEffect.ReadEntries read -> sender.ask(read);
-            case ReplicationEffect.SendEntries send -> sender.sendEntries(send);
+            case ReplicationEffect.SendEntries send -> {
+                log.cleaning().sending(send.to(), send.header());
+                sender.sendEntries(send);
+            }
             case ReplicationEffect.ReadState read -> sender.readState(read);
             case ReplicationEffect.SendState send -> sender.sendState(send);
             case ReplicationEffect.AppendTermStart start ->
@@ -56,12 +59,9 @@ record LogEffects(
             case ReplicationEffect.TrimTo trim -> owner.leaderTrimmed(trim.lowMark());
             case ReplicationEffect.EstablishTerm _,
                     ReplicationEffect.RequestNewTerm _,
+                    ReplicationEffect.LearnerCaughtUp _,
                     ReplicationEffect.ReplicaDamaged _ ->
                     services.reports().tell(log.group(), effect);
-            case ReplicationEffect.LearnerCaughtUp learner -> {
-                log.cleaning().caughtUp(learner.replica());
-                services.reports().tell(log.group(), effect);
-            }
             case ReplicationEffect.StartServing start -> {
                 owner.startServing(start.term());
                 // Entries of earlier terms count too: a producer may resend them, and no new write
@@ -98,6 +98,7 @@ record LogEffects(
         if (append.changed() != null) {
             disk.terms(append.changed());
         }
+        log.cleaning().arrived(append.end());
         long bytes = wanted.stream().mapToLong(batch -> batch.payload().size()).sum();
         services.arrivals().add(bytes);
         disk.append(

@@ -1,5 +1,6 @@
 package io.hadron.control.stream;
 
+import io.hadron.control.log.LogCleaning;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.core.compaction.CleanPart;
 import io.hadron.core.compaction.CompactionMachine;
@@ -24,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * exchanges them with the other replicas. Shard thread only, except for methods documented
  * otherwise.
  */
-public final class Compaction {
+public final class Compaction implements LogCleaning.Listener {
     private final StreamController partition;
     private final StreamClock clock;
     private final ReplicaLog log;
     private final CompactionMachine machine;
     private byte @Nullable [] stored;
     private @Nullable MarkPoll poll;
+    private @Nullable CleanQuery lastQuery;
     private long passEnd;
     private Runnable onClose = () -> {};
     private volatile boolean closed;
@@ -47,8 +49,7 @@ public final class Compaction {
         this.log = partition.log();
         this.stored = stored;
         this.machine = stored == null ? new CompactionMachine() : CompactionMachine.decode(stored);
-        log.cleaning().listen(this::received);
-        log.cleaning().onCaughtUp(this::introduce);
+        log.cleaning().listen(this);
     }
 
     /** Whether the stream is compacted, and this copy is fit for a pass. */
@@ -144,29 +145,39 @@ public final class Compaction {
         }
     }
 
-    /** A learner may lead soon, and needs the purge mark to recognize stale copies. */
-    private void introduce(NodeId learner) {
-        if (isActive() && marks().purge() > 0) {
-            log.cleaning().query(learner, new CleanQuery(log.term(), marks()));
+    /** The receiver may lead soon, and needs the purge mark to recognize stale copies. */
+    @Override
+    public void sending(NodeId to, long base) {
+        Marks marks = marks();
+        if (!closed && base < marks.purge()) {
+            log.cleaning().query(to, new CleanQuery(log.term(), marks));
         }
     }
 
-    private void received(NodeId from, PeerMessage.Cleaning message) {
+    @Override
+    public void arrived(long end) {
+        if (!closed
+                && lastQuery != null
+                && lastQuery.term() == log.term()
+                && marks().purge() < lastQuery.marks().purge()) {
+            // Below the leader's marks, all its batches are committed.
+            Marks _ = machine.offered(lastQuery.marks(), end);
+            store(() -> {});
+        }
+    }
+
+    @Override
+    public void received(NodeId from, PeerMessage.Cleaning message) {
         if (!isActive()) {
             return;
         }
-        long purgeBefore = marks().purge();
         switch (message) {
-            case CleanQuery(long term, Marks offer) ->
-                    log.cleaning()
-                            .report(
-                                    from,
-                                    new CleanReport(
-                                            term, machine.offered(offer, log.committedEnd())));
+            case CleanQuery query -> {
+                lastQuery = query;
+                Marks answer = machine.offered(query.marks(), log.committedEnd());
+                log.cleaning().report(from, new CleanReport(query.term(), answer));
+            }
             case CleanReport report -> poll().answered(from, report.marks());
-        }
-        if (marks().purge() > Math.max(purgeBefore, compactedTo())) {
-            store(() -> {}); // the log has arrived without these tombstones
         }
     }
 

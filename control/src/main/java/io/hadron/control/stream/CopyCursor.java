@@ -70,7 +70,7 @@ final class CopyCursor {
 
     /** A loss that the copy has recorded stays one, even if this leader has trimmed less. */
     boolean isInLoss() {
-        return next < Math.max(lostEnd, partition.visible().first());
+        return next < Math.max(lostEnd(), partition.visible().first());
     }
 
     void read(int maxBytes, Consumer<ReadResult> then) {
@@ -90,11 +90,11 @@ final class CopyCursor {
         List<Payload> batches = new ArrayList<>();
         long last = Math.min(until, partition.log().committedEnd());
         long at = next;
-        if (at >= lostEnd) {
+        if (at >= lostEnd()) {
             lostEnd = Math.min(last, partition.visible().first());
             batches.add(landmark(ControlBatch.LOST, lostEnd, at++, 0));
         }
-        long end = Math.min(last, lostEnd);
+        long end = Math.min(last, lostEnd());
         while (at < end && batches.size() < MOST_GAPS) {
             long to = Math.min(end, at + GapBatch.MOST_OFFSETS);
             batches.add(new HeapPayload(CopiedBatches.gap(at, to, 0)));
@@ -158,8 +158,10 @@ final class CopyCursor {
 
     /** Returns a failure if the copy may hold a value whose tombstone is gone, or null. */
     @Nullable Failure staleness() {
-        long purge = marks().purge();
-        return next > 0 && next < until && purge > Math.max(next, cleanEnd)
+        long purge = Math.max(marks().purge(), inheritedCleanEnd());
+        return next > 0
+                        && next < until
+                        && purge > Math.max(next, upheld(cleanEnd, ownCopy().cleanEnd()))
                 ? Failures.of(
                         ErrorCode.COPY_STALE,
                         partition.place()
@@ -179,10 +181,34 @@ final class CopyCursor {
                         + " that lies across an end of its copy");
     }
 
-    /** A mirror is as clean as its source was when the copy began. */
     private long commonMark() {
+        return Math.max(marks().common(), inheritedCleanEnd());
+    }
+
+    /**
+     * A mirror is as clean as its source was when the copy began, and may lack tombstones there.
+     */
+    private long inheritedCleanEnd() {
+        long own = ownCopy().cleanEnd();
+        return upheld(own, own);
+    }
+
+    private long lostEnd() {
+        return upheld(lostEnd, ownCopy().lostEnd());
+    }
+
+    /**
+     * Cuts an end that the copy shares with this source at the source's promotion. A mirror that is
+     * promoted before such an end gives the remaining offsets to its own records.
+     */
+    private long upheld(long end, long own) {
+        return end == own && !partition.log().isMirrorTerm() ? Math.min(end, ownCopy().end()) : end;
+    }
+
+    /** The proof of the batches that this source has copied itself. */
+    private Continuity ownCopy() {
         CopyTables copy = partition.tables().copy();
-        return Math.max(marks().common(), copy == null ? 0 : copy.cleanEnd());
+        return copy == null ? Continuity.NONE : copy.newest();
     }
 
     private Marks marks() {

@@ -8,7 +8,6 @@ import io.hadron.core.partition.EmptySpans;
 import io.hadron.core.partition.IntentTable;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Continuity;
-import io.hadron.proto.batch.ControlBatch;
 import io.hadron.proto.batch.Fingerprint;
 import io.hadron.storage.StoreOp;
 import java.nio.BufferUnderflowException;
@@ -78,7 +77,8 @@ final class CopyTables {
         return copy;
     }
 
-    private Continuity newest() {
+    /** Returns the proof after the last copied batch, which may not be committed yet. */
+    Continuity newest() {
         return uncommitted.isEmpty() ? committed : uncommitted.getLast().proof;
     }
 
@@ -90,16 +90,10 @@ final class CopyTables {
                 : new Continuity(end, known.cleanEnd(), end, known.lostOffsets(), null, null);
     }
 
-    long cleanEnd() {
-        return Math.min(committed.cleanEnd(), committed.end());
-    }
-
-    /** Registers a batch of the log. The first term start of a promoted mirror ends the copy. */
-    void logged(BatchView batch, boolean mirror) {
+    /** Registers a copied batch of the log. */
+    void logged(BatchView batch) {
         long end = newest().end();
-        if (batch.nextOffset() > end
-                && (mirror || batch.baseOffset() <= end)
-                && ControlBatch.typeOf(batch) != ControlBatch.TERM_START) {
+        if (batch.nextOffset() > end) {
             uncommitted.add(
                     new Uncommitted(
                             Math.max(end, batch.baseOffset()),

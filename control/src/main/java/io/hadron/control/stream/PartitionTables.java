@@ -12,8 +12,6 @@ import io.hadron.core.partition.Intent;
 import io.hadron.core.partition.PartitionMachine;
 import io.hadron.core.partition.ProducerRecord;
 import io.hadron.proto.batch.BatchView;
-import io.hadron.proto.batch.ControlBatch;
-import io.hadron.proto.batch.Landmark;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -62,13 +60,19 @@ final class PartitionTables {
         this.transactions =
                 new TransactionState(partition.place(), log, state, true, clock, this::decided);
         try {
-            byte[] marks = LogCleaning.marksIn(state);
-            compaction = marks == null ? null : new Compaction(partition, clock, marks);
+            loadCompaction(LogCleaning.marksIn(state));
             loadIds(state);
             copy = CopyTables.load(log, transactions.intents(), state);
             producers.load(state, machine, transactions, ids, this::followCopy, clock.millis());
         } catch (InvariantViolation | IllegalArgumentException | HeapOverfilledException e) {
             log.unreadable(e);
+        }
+    }
+
+    /** An empty replica must hear the leader's marks before its first batch. */
+    private void loadCompaction(byte @Nullable [] marks) {
+        if (marks != null || partition.spec().retention().compact()) {
+            compaction = new Compaction(partition, clock, marks);
         }
     }
 
@@ -121,14 +125,13 @@ final class PartitionTables {
         return copy;
     }
 
-    /** A new replica of a promoted mirror recognizes the copy by its first batch. */
+    /** The term tells a copied batch. This node's metadata may be older or newer than the batch. */
     private void followCopy(BatchView batch) {
-        boolean mirror = partition.spec().isMirror();
-        if (copy == null && (mirror || Landmark.isType(ControlBatch.typeOf(batch)))) {
-            copy = new CopyTables(log, transactions.intents());
-        }
-        if (copy != null) {
-            copy.logged(batch, mirror);
+        if (log.terms().isMarkedAt(batch.lastOffset())) {
+            if (copy == null) {
+                copy = new CopyTables(log, transactions.intents());
+            }
+            copy.logged(batch);
         }
     }
 
@@ -142,9 +145,6 @@ final class PartitionTables {
     }
 
     void replicated(StoredBatch batch) {
-        if (compaction == null && partition.spec().retention().compact()) {
-            Compaction _ = compaction(); // a learner must hear the marks before its first pass
-        }
         logged(view.wrap(batch.payload().bytes(), 0));
         if (!batch.control()) {
             machine.logged(ProducerState.info(view), batch.baseOffset());
@@ -183,6 +183,7 @@ final class PartitionTables {
 
     void replaced(StoredState state) {
         dropCompaction();
+        loadCompaction(null);
         ProducerState.restore(machine, state, clock.millis());
         transactions =
                 new TransactionState(partition.place(), log, state, false, clock, this::decided);

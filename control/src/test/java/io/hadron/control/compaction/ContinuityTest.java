@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.stream.CopyWindow;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.replication.PeerMessage;
 import io.hadron.core.replication.ReplicaSet;
 import io.hadron.proto.batch.Continuity;
+import io.hadron.proto.batch.ControlBatch;
+import io.hadron.proto.batch.Landmark;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -169,6 +172,80 @@ class ContinuityTest {
         source.cutPower(List.of(3, 1, 2));
 
         assertThat(copy(source, mirror)).isEqualTo("COPY_STALE");
+    }
+
+    @Test
+    void thePurgeMarkArrivesNoLaterThanTheBatches() {
+        client.publish("a=1", "b=1");
+        copy(source, mirror);
+        client.publish("a");
+        source.pass(LONG);
+        source.keepsHouse = false;
+        long end = source.leader().log().endOffset();
+        source.loses =
+                (to, message) ->
+                        message instanceof PeerMessage.Cleaning
+                                && source.node(to).partition.log().endOffset() >= end;
+
+        source.refill(3);
+        source.cutPower(List.of(3, 1, 2));
+
+        assertThat(copy(source, mirror)).isEqualTo("COPY_STALE");
+        assertThat(copy(source, Trio.mirror())).isEqualTo("proven");
+    }
+
+    @Test
+    void aYoungerMirrorCannotHealAStaleCopy() {
+        client.publish("a=1", "b=1");
+        copy(source, mirror);
+        client.publish("a");
+        client.publish("c=1");
+        source.pass(LONG);
+        Trio younger = Trio.mirror();
+        Trio itsCopy = Trio.mirror();
+        new TrioCopy(source, after(younger).setUntil(3)).into(younger);
+        copy(younger, itsCopy);
+
+        copy(source, younger);
+
+        assertThat(copy(younger, mirror)).isEqualTo("COPY_STALE");
+        assertThat(copy(younger, itsCopy)).isEqualTo("proven");
+    }
+
+    @Test
+    void aPromotionDuringTheFirstCopyEndsTheCleanPart() {
+        client.publish("a=1", "b=1");
+        client.publish("c=1", "c=2", "c=3", "c=4", "c=5");
+        source.pass(LONG);
+        Trio sibling = Trio.mirror();
+        for (Trio each : List.of(mirror, sibling)) {
+            new TrioCopy(source, after(each).setUntil(3)).into(each);
+        }
+        mirror.promote();
+        assertThat(copy(mirror, sibling)).isEqualTo("proven");
+
+        reader.publish("a");
+        mirror.pass(LONG);
+
+        assertThat(copy(mirror, sibling)).isEqualTo("COPY_STALE");
+    }
+
+    @Test
+    void aPromotionEndsALossThatWasOnlyAnnounced() {
+        Trio early = Trio.mirror();
+        Trio late = Trio.mirror();
+        copy(source, mirror);
+        TrioCopy.append(mirror, new Landmark(ControlBatch.LOST, 100, 0).at(1, 0));
+        copy(mirror, early);
+        mirror.promote();
+        copy(mirror, late);
+
+        reader.publish("a=1");
+
+        for (Trio each : List.of(early, late)) {
+            copy(mirror, each);
+            assertThat(new TrioClient(each).records(1)).containsExactly("3 a=1");
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.hadron.control.stream.CopyWindow;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StreamSpec;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.ControlBatch;
@@ -179,5 +180,18 @@ class MirrorLogTest {
 
         mirror.promote();
         assertThat(new KafkaOffsets(mirror.leader()).highWatermark()).isEqualTo(end);
+    }
+
+    @Test
+    void aFollowerMayHearOfThePromotionLate() {
+        copy(source, mirror);
+        StreamSpec before = mirror.leader().spec();
+        mirror.promote();
+        mirror.node(2).partition.configure(before);
+
+        reader.publish("a=1");
+
+        assertThat(mirror.node(2).partition.imports().proof())
+                .isEqualTo(mirror.leader().imports().proof());
     }
 }

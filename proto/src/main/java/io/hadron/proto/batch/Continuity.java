@@ -59,8 +59,14 @@ public record Continuity(
             return this;
         }
         if (landmark != null && !landmark.isLoss()) {
+            // A promotion ends a loss whose gaps the source has not got.
             return new Continuity(
-                    next, clean, lostEnd, lostOffsets, Fingerprint.of(batch, landmark), null);
+                    next,
+                    clean,
+                    Math.min(lostEnd, end),
+                    lostOffsets,
+                    Fingerprint.of(batch, landmark),
+                    null);
         }
         boolean hasRecords = !batch.isControl() && batch.recordCount() > 0;
         return new Continuity(
