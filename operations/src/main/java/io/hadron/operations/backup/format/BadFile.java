@@ -46,6 +46,13 @@ public final class BadFile extends RuntimeException {
         return reason;
     }
 
+    /** Returns true for a foreign file that cannot be a part of any point, such as a note. */
+    public boolean isUnrelated() {
+        return reason == Reason.FOREIGN
+                && !file.endsWith(".manifest.json")
+                && !file.endsWith(".pack");
+    }
+
     /** Returns the failure of a command that needs the file. */
     public OperationFailure failure() {
         String advice =

@@ -97,6 +97,14 @@ public final class Catalog {
                 .toList();
     }
 
+    /** Returns true if a run has begun to delete the chain since this listing. */
+    public boolean isDeletedMeanwhile(Chain chain) {
+        Catalog now = new Catalog(store);
+        // No run deletes the newest chain, so a lost disk does not pass for a deletion.
+        return !now.pointsByChain.containsKey(chain.first())
+                && now.pointsByChain.higherKey(chain.first()) != null;
+    }
+
     /** Returns true if a run is at work, or was stopped. */
     public boolean hasLeftovers() {
         return !marks.isEmpty();

@@ -137,6 +137,10 @@ public final class ChainCheck {
         return bad.get(FileName.manifest(chain.first(), point));
     }
 
+    public Chain chain() {
+        return chain;
+    }
+
     /** Returns the readable manifests, oldest first. */
     public List<Manifest> manifests() {
         return List.copyOf(manifests.values());

@@ -20,7 +20,7 @@ record FileName(Type type, long chain, long point, String run) {
     /** Left by file systems and file managers. */
     private static final Pattern HARMLESS =
             Pattern.compile(
-                    "(?is)(.*/)?(\\.[^/]*|lost\\+found|Thumbs\\.db|desktop\\.ini|@eaDir|#recycle|\\$RECYCLE\\.BIN|System Volume Information)(/.*)?|.*/");
+                    "(?is)(.*/)?(\\.[^/]*|lost\\+found|Thumbs\\.db|desktop\\.ini|__MACOSX|Icon\\r|[^/]*:Zone\\.Identifier|@eaDir|#recycle|\\$RECYCLE\\.BIN|System Volume Information)(/.*)?|.*/");
 
     enum Type {
         MANIFEST,

@@ -22,10 +22,10 @@ final class ManifestCodec {
     static final int MAX_BYTES = 20 << 20;
 
     /** Every format begins with its number, and may change all the rest. */
-    private static final Pattern START =
-            Pattern.compile("\\s*\\{\\s*\"format\"\\s*:\\s*([0-9]{1,18})");
+    private static final Pattern START = Pattern.compile("\\{\"format\":([0-9]{1,18})");
 
     private static final Pattern CLUSTER = Pattern.compile("\\P{Cc}{1,200}");
+    private static final int BYTE_ORDER_MARK = 0xefbbbf;
     private static final int TRAILER_BYTES = trailer("").length() + 2 * Sha256.BYTES;
 
     private ManifestCodec() {}
@@ -59,10 +59,29 @@ final class ManifestCodec {
     }
 
     private static String trailer(String sha256) {
-        return ",\"sha256\":\"" + sha256 + "\"}\n";
+        return ",\"sha256\":\"" + sha256 + "\"}";
     }
 
-    static Manifest decode(String file, ByteBuffer bytes) {
+    /** Drops the additions of editors: a byte order mark, and white space outside of texts. */
+    private static ByteBuffer compact(ByteBuffer stored) {
+        ByteBuffer compact = ByteBuffer.allocate(stored.limit());
+        boolean marked =
+                stored.limit() >= Integer.BYTES && stored.getInt(0) >>> 8 == BYTE_ORDER_MARK;
+        boolean inText = false;
+        boolean escaped = false;
+        for (int at = marked ? 3 : 0; at < stored.limit(); at++) {
+            byte next = stored.get(at);
+            if (inText || " \t\r\n".indexOf(next) < 0) {
+                compact.put(next);
+            }
+            inText ^= next == '"' && !escaped;
+            escaped = next == '\\' && !escaped;
+        }
+        return compact.flip();
+    }
+
+    static Manifest decode(String file, ByteBuffer stored) {
+        ByteBuffer bytes = compact(stored);
         String text = StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
         Matcher start = START.matcher(text);
         if (start.lookingAt() && Long.parseLong(start.group(1)) > FORMAT) {
@@ -92,7 +111,7 @@ final class ManifestCodec {
                     (int) Fields.number(root, "streams", 0, Integer.MAX_VALUE),
                     packs(root, lineage),
                     sha256,
-                    bytes.limit());
+                    stored.limit());
         } catch (IllegalArgumentException e) {
             throw BadFile.damaged(file, e.getMessage());
         } catch (DateTimeException e) {

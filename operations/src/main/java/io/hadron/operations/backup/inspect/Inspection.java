@@ -38,7 +38,7 @@ public final class Inspection {
     /** Lists the points, oldest first. Reads no pack, but reports a missing or cut one. */
     public static Report<List<ObjectNode>> list(BackupStore store, Consumer<String> say) {
         try (var _ = new StatusLines(say, "Reading the manifests")) {
-            Inspection all = ofAll(Catalog.read(store));
+            Inspection all = ofAll(Catalog.read(store)).withoutDeleted(say);
             return all.report(all.manifests().map(Manifest::json).toList());
         }
     }
@@ -58,15 +58,15 @@ public final class Inspection {
                             ? ofAll(catalog)
                             : new Inspection(
                                     catalog, List.of(PointChoice.choose(catalog, at, say)));
-            long bytes = chosen.manifests().mapToLong(Manifest::bytes).sum();
-            LongConsumer read = status.step("Verifying", bytes);
+            LongConsumer read = status.step("Verifying", chosen.bytes());
             chosen.checks.forEach(check -> check.readPacks(read));
+            chosen = at == null ? chosen.withoutDeleted(say) : chosen;
             List<ObjectNode> problems = chosen.problems();
             ObjectNode json =
                     Json.object()
                             .put("ok", problems.isEmpty())
                             .put("points", chosen.manifests().count())
-                            .put("bytes", bytes);
+                            .put("bytes", chosen.bytes());
             json.putArray("problems").addAll(problems);
             return chosen.report(json);
         }
@@ -83,6 +83,29 @@ public final class Inspection {
                 .findFirst()
                 .ifPresent(oldest -> all.checks.forEach(check -> check.checkCluster(oldest)));
         return all;
+    }
+
+    /** Leaves out the chains that {@code --keep} has deleted during the check. */
+    private Inspection withoutDeleted(Consumer<String> say) {
+        List<ChainCheck> kept = new ArrayList<>();
+        for (ChainCheck check : checks) {
+            Chain chain = check.chain();
+            if (check.badFiles().isEmpty() || !catalog.isDeletedMeanwhile(chain)) {
+                kept.add(check);
+            } else {
+                say.accept(
+                        "The points "
+                                + chain.first()
+                                + " to "
+                                + chain.last()
+                                + " were deleted meanwhile.");
+            }
+        }
+        return new Inspection(catalog, kept);
+    }
+
+    private long bytes() {
+        return manifests().mapToLong(Manifest::bytes).sum();
     }
 
     private Stream<Manifest> manifests() {
@@ -148,8 +171,11 @@ public final class Inspection {
                                 Comparator.comparing(
                                         file -> file.reason() == BadFile.Reason.FOREIGN))
                         .toList();
+        if (checks.isEmpty()) {
+            return report.withFailure(PointChoice.nothing(catalog));
+        }
         if (bad.isEmpty()) {
-            return checks.isEmpty() ? report.withFailure(PointChoice.nothing(catalog)) : report;
+            return report;
         }
         OperationFailure worst = bad.getFirst().failure();
         return report.withFailure(

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the point for {@code --at}. A bad file never makes it take an older point. */
 public final class PointChoice {
+    private static final int MAX_WARNINGS = 10;
+
     private PointChoice() {}
 
     /** Parses {@code --at}: a time, or how long ago. Returns null for the newest point. */
@@ -34,7 +36,12 @@ public final class PointChoice {
             throw new OperationFailure(FailureKind.USAGE, e.text(), advice, e);
         }
         return switch (start) {
-            case StartAt.Time(Instant time) -> time;
+            case StartAt.Time(Instant time) -> {
+                if (time.isAfter(Instant.now())) {
+                    call.say("warning: --at " + time + " is in the future. Check its time zone.");
+                }
+                yield time;
+            }
             case StartAt.Latest _ -> null;
             case StartAt.First _, StartAt.Offset _ ->
                     throw OperationFailure.usage("--at " + text + " is not a time", advice);
@@ -50,9 +57,52 @@ public final class PointChoice {
         ChainCheck chosen =
                 at == null ? ChainCheck.of(catalog, chains.getLast()) : search(catalog, at, say);
         for (Chain chain : chains) {
-            fullPoint(catalog, chain).ifPresent(chosen::checkCluster);
+            manifest(catalog, chain, chain.first()).ifPresent(chosen::checkCluster);
         }
         return chosen;
+    }
+
+    /**
+     * Returns the manifests that a restore needs. Refuses bad files, and names the way around them.
+     */
+    public static List<Manifest> intact(
+            Catalog catalog, @Nullable Instant at, Consumer<String> say) {
+        ChainCheck chain = choose(catalog, at, say);
+        if (!chain.badFiles().isEmpty()) {
+            throw refusal(catalog, chain, chain.badFiles().getFirst());
+        }
+        List<BadFile> foreign = catalog.foreign();
+        for (BadFile file : foreign) {
+            // A renamed folder may have the wanted point.
+            if (!file.isUnrelated()) {
+                throw file.failure();
+            }
+        }
+        // On a read-only medium, nobody can move such a file away.
+        foreign.stream()
+                .limit(MAX_WARNINGS)
+                .forEach(file -> say.accept("warning: " + file.getMessage() + "."));
+        return chain.manifests();
+    }
+
+    private static OperationFailure refusal(Catalog catalog, ChainCheck check, BadFile file) {
+        OperationFailure failure = file.failure();
+        long before = check.affected(file).first() - 1;
+        if (file.reason() == BadFile.Reason.NEWER || file.reason() == BadFile.Reason.FOREIGN) {
+            return failure;
+        }
+        return catalog.chains().stream()
+                .filter(chain -> chain.first() <= before && before <= chain.last())
+                .findAny()
+                .flatMap(chain -> manifest(catalog, chain, before))
+                .map(older ->
+                        new OperationFailure(
+                                failure.kind(),
+                                failure.text(),
+                                "put the file back from a copy, or take the point before it with --at "
+                                        + older.time(),
+                                file))
+                .orElse(failure);
     }
 
     private static ChainCheck search(Catalog catalog, Instant at, Consumer<String> say) {
@@ -60,7 +110,7 @@ public final class PointChoice {
         // The oldest file of a point whose time is unknown, and may be the wanted one.
         BadFile doubt = null;
         for (Chain chain : catalog.chains().reversed()) {
-            Optional<Manifest> full = fullPoint(catalog, chain);
+            Optional<Manifest> full = manifest(catalog, chain, chain.first());
             if (full.isPresent() && full.get().time().isAfter(at)) {
                 later = full.get();
                 doubt = null;
@@ -113,15 +163,30 @@ public final class PointChoice {
     }
 
     /** Is empty for a bad manifest, which the check of its own chain reports. */
-    private static Optional<Manifest> fullPoint(Catalog catalog, Chain chain) {
+    private static Optional<Manifest> manifest(Catalog catalog, Chain chain, long point) {
         try {
-            return Optional.of(catalog.manifest(chain, chain.first()));
+            return Optional.of(catalog.manifest(chain, point));
         } catch (BadFile e) {
             return Optional.empty();
         }
     }
 
     static OperationFailure nothing(Catalog catalog) {
+        for (BadFile file : catalog.foreign()) {
+            if (!file.isUnrelated()) {
+                int folder = file.file().lastIndexOf("/chain-");
+                return new OperationFailure(
+                        FailureKind.CONFLICT,
+                        catalog.location() + " has no point, but has " + file.file(),
+                        "DEST is the folder above the folders chain-*"
+                                + (folder < 0
+                                        ? ""
+                                        : ": "
+                                                + catalog.location()
+                                                + "/"
+                                                + file.file().substring(0, folder)));
+            }
+        }
         return catalog.foreign().isEmpty()
                 ? new OperationFailure(
                         FailureKind.NOT_FOUND,

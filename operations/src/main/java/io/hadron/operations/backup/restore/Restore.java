@@ -7,7 +7,6 @@ import io.hadron.operations.Call;
 import io.hadron.operations.Figures;
 import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.Catalog;
-import io.hadron.operations.backup.format.ChainCheck;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.PointReader;
 import io.hadron.operations.backup.format.SavedPartition;
@@ -51,14 +50,10 @@ public final class Restore {
     public static ObjectNode run(Call call, BackupStore store, RestoreOptions options) {
         try (StatusLines status = new StatusLines(call::say, "Reading the manifests")) {
             Catalog catalog = Catalog.read(store);
-            ChainCheck chain = PointChoice.choose(catalog, options.at(), call::say);
-            List<BadFile> bad = chain.badFiles().isEmpty() ? catalog.foreign() : chain.badFiles();
-            if (!bad.isEmpty()) {
-                throw bad.getFirst().failure();
-            }
-            SavedPoint point = catalog.open(chain.manifests().getLast());
+            List<Manifest> chain = PointChoice.intact(catalog, options.at(), call::say);
+            SavedPoint point = catalog.open(chain.getLast());
             Readers.check(point);
-            return new Restore(call, status, options, point).run(catalog, chain.manifests());
+            return new Restore(call, status, options, point).run(catalog, chain);
         } catch (BadFile e) {
             throw e.failure();
         }

@@ -108,6 +108,7 @@ class DamagedBackupTest {
                         "lost+found/#12",
                         FileName.folder(1),
                         FileName.folder(1) + "._x",
+                        "Icon\r",
                         "Thumbs.db")) {
             store.files.put(file, new byte[1]);
         }
@@ -183,5 +184,38 @@ class DamagedBackupTest {
             assertThat(points.store.list().stream().mapToLong(BackupStore.Entry::size).sum())
                     .isEqualTo(killed.json().path("bytes").asLong());
         }
+    }
+
+    @Test
+    void anEditorMayChangeTheWhiteSpaceOfAManifest() {
+        MemoryStore edited = new Points("a \"b \\", 100).append(0, 1).append(1, 2).store;
+        String file = FileName.manifest(1, 1);
+        String text = new String(edited.bytes(file), StandardCharsets.UTF_8);
+        edited.files.put(
+                file,
+                ("\ufeff" + text.replace(",", ",\r\n\t ") + "\n").getBytes(StandardCharsets.UTF_8));
+        assertThat(verify(edited).shortfall()).isNull();
+
+        edited.files.put(file, text.replace("b ", "b").getBytes(StandardCharsets.UTF_8));
+        assertThat(verify(edited).failure()).hasMessageContaining("checksum is wrong");
+    }
+
+    @Test
+    void aChainThatExpiresDuringTheCheckIsNoDamageButALostDiskIs() {
+        store.isUnreadable =
+                _ -> {
+                    store.files.headMap(FileName.folder(4)).clear();
+                    return false;
+                };
+        Report<ObjectNode> report = verify(store);
+        assertThat(report.shortfall()).isNull();
+        assertThat(report.json().path("points").asInt()).isEqualTo(2);
+
+        store.isUnreadable =
+                _ -> {
+                    store.files.clear();
+                    return true;
+                };
+        assertThat(verify(store).shortfall()).isEqualTo(FailureKind.FAILED);
     }
 }

@@ -51,10 +51,11 @@ public final class MemoryStore implements BackupStore {
     @Override
     public InputStream read(String name, long position, long length) throws Missing {
         reads.incrementAndGet();
-        if (!files.containsKey(name) || isUnreadable.test(name)) {
+        byte[] bytes = isUnreadable.test(name) ? null : files.get(name);
+        if (bytes == null) {
             throw new Missing(name);
         }
-        return new ByteArrayInputStream(bytes(name), (int) position, (int) length);
+        return new ByteArrayInputStream(bytes, (int) position, (int) length);
     }
 
     @Override

@@ -62,4 +62,30 @@ class PointChoiceTest {
         assertThat(choose(Points.time(3))).isEqualTo(2);
         assertThat(said).singleElement().asString().contains("3 to 3 were deleted");
     }
+
+    @Test
+    void aHalfCopiedPointNamesThePointBefore() {
+        store.files.remove(FileName.manifest(4, 5));
+        assertThatThrownBy(() -> PointChoice.intact(Catalog.read(store), null, said::add))
+                .extracting("advice")
+                .asString()
+                .endsWith("--at " + Points.time(4));
+    }
+
+    @Test
+    void aNoteBesideTheBackupIsOnlyNamed() {
+        store.files.put("SHA256SUMS", new byte[1]);
+        assertThat(PointChoice.intact(Catalog.read(store), null, said::add)).hasSize(2);
+        assertThat(said).containsExactly("warning: SHA256SUMS is no file of a backup.");
+    }
+
+    @Test
+    void theFolderAboveABackupNamesTheRightOne() {
+        MemoryStore above = new MemoryStore();
+        store.files.forEach((file, bytes) -> above.files.put("main/" + file, bytes));
+        assertThat(Inspection.list(above, said::add).failure())
+                .extracting("advice")
+                .asString()
+                .endsWith("memory/main");
+    }
 }

@@ -295,8 +295,8 @@ class RestoreTest {
             bad.files.remove(file);
             assertRefused(call, bad, ALL, file);
         });
-        store.files.put("taxes.pdf", new byte[1]);
-        assertRefused(call, store, ALL, "taxes.pdf");
+        store.files.put("moved/0000000003.manifest.json", new byte[1]);
+        assertRefused(call, store, ALL, "moved/0000000003.manifest.json");
     }
 
     @Test
