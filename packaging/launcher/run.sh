@@ -79,8 +79,6 @@ run_command() {
     case " $* " in " worker"*" run "* | " -"*" worker run "*) run_worker "$@" ;; esac
     use_aot cli
     case ${aot:+$#$*} in 0 | 1-h | 1--help) [ -f "${aot%/*}/help.txt" ] && exec cat "${aot%/*}/help.txt" ;; esac
-    jvm_flags tool
-    # Only the optimizing compiler uses the processor's instructions for SHA-256.
-    case " $* " in " backup "* | " -"*" backup "*) jvm="$jvm -XX:TieredStopAtLevel=4" ;; esac
+    case " $* " in " backup "* | " -"*" backup "*) jvm_flags tool backup ;; *) jvm_flags tool ;; esac
     run io.hadron.cli.HadronCli "$jvm ${HADRON_HEAP:--Xmx1g}" "$@"
 }

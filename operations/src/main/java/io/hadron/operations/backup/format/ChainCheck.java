@@ -108,6 +108,7 @@ public final class ChainCheck {
                             reader ->
                                     reader.read(
                                             reader.pieces(),
+                                            PackReader.Check.ALL,
                                             pieces,
                                             (_, bytes) ->
                                                     read.accept(

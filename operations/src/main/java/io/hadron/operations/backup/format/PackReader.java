@@ -18,6 +18,15 @@ final class PackReader {
     /** Reading this many unwanted bytes is cheaper than another request. */
     private static final int SKIP_BYTES = 512 << 10;
 
+    /** The checks of a piece. */
+    enum Check {
+        ALL,
+        /**
+         * Only the offsets and CRCs of the batches, for a piece that has passed all checks before.
+         */
+        BATCHES
+    }
+
     private final Catalog catalog;
     private final Pack pack;
     private final @Nullable ByteBuffer whole;
@@ -64,11 +73,13 @@ final class PackReader {
         if (pieces.getLast().stream() != Piece.CONTENTS) {
             throw BadFile.damaged(pack.file(), "it lacks the contents of its point");
         }
-        return ContentsCodec.decode(pack.file(), read(List.of(pieces.getLast())).getFirst());
+        return ContentsCodec.decode(
+                pack.file(), read(List.of(pieces.getLast()), Check.ALL).getFirst());
     }
 
     /** Starts to read pieces, given in the order of the pack. Neighbors share a request. */
-    void read(List<Piece> wanted, ReadAhead reads, BiConsumer<Piece, ByteBuffer> then) {
+    void read(
+            List<Piece> wanted, Check check, ReadAhead reads, BiConsumer<Piece, ByteBuffer> then) {
         int from = 0;
         for (int to = 1; to <= wanted.size(); to++) {
             long start = wanted.get(from).place().position();
@@ -79,7 +90,7 @@ final class PackReader {
                 List<Piece> range = wanted.subList(from, to);
                 reads.add(
                         end - start + (to == wanted.size() ? weight(pack) : 0),
-                        () -> read(range),
+                        () -> read(range, check),
                         buffers -> {
                             for (int i = 0; i < range.size(); i++) {
                                 then.accept(range.get(i), buffers.get(i));
@@ -90,14 +101,14 @@ final class PackReader {
         }
     }
 
-    private List<ByteBuffer> read(List<Piece> range) {
+    private List<ByteBuffer> read(List<Piece> range, Check check) {
         long start = range.getFirst().place().position();
         ByteBuffer all = bytes(start, (int) (range.getLast().place().end() - start));
         List<ByteBuffer> buffers = new ArrayList<>(range.size());
         for (Piece piece : range) {
             Piece.Place place = piece.place();
             ByteBuffer bytes = all.slice((int) (place.position() - start), place.length());
-            if (!Sha256.of(bytes).equals(place.sha256())) {
+            if (check == Check.ALL && !Sha256.of(bytes).equals(place.sha256())) {
                 throw BadFile.damaged(
                         pack.file(),
                         "the checksum of bytes "

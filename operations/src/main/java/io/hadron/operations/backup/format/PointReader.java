@@ -117,6 +117,7 @@ public final class PointReader {
                                 || reader.pieces().getFirst().stream() == Piece.CONTENTS);
         reader.read(
                 all ? reader.pieces() : List.copyOf(ends.keySet()),
+                PackReader.Check.ALL,
                 reads,
                 (piece, batches) -> {
                     Long end = ends.get(piece);
@@ -180,8 +181,8 @@ public final class PointReader {
     }
 
     /**
-     * Reads each partition's batches in order, and checks them again. A partition's first batch may
-     * begin below the offset that is asked for, unless the batch is a gap.
+     * Reads each partition's batches in order, and checks their CRCs again. A partition's first
+     * batch may begin below the offset that is asked for, unless the batch is a gap.
      *
      * @param from the first wanted offset of a partition
      * @param skipped gets the bytes of the pieces below those offsets
@@ -205,6 +206,7 @@ public final class PointReader {
                             });
                             reader.read(
                                     wanted,
+                                    PackReader.Check.BATCHES,
                                     pieces,
                                     (piece, batches) ->
                                             cut(

@@ -218,4 +218,13 @@ class DamagedBackupTest {
                 };
         assertThat(verify(store).shortfall()).isEqualTo(FailureKind.FAILED);
     }
+
+    @Test
+    void damageAfterTheCheckReachesNoCluster() {
+        PointReader checked = Points.reader(store, 1);
+        String file = store.files.firstKey();
+        store.bytes(file)[Points.batch(0, "v0").limit() - 2] ^= 1;
+        assertThatThrownBy(() -> checked.read(_ -> 0, (_, _) -> {}, _ -> {}))
+                .hasMessageContaining(file + " is damaged");
+    }
 }
