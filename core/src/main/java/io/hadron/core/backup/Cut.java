@@ -2,8 +2,11 @@ package io.hadron.core.backup;
 
 import io.hadron.core.machine.Invariant;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +29,12 @@ public final class Cut {
         /** Read each partition's end. */
         READ_ENDS,
         RELEASE,
-        /** Copy each partition up to its end. */
+        /** Take a new survey, and call {@link #confirm}. Then copy each partition up to its end. */
         COPY,
-        /** Read the ends again, for the passes of key compaction that ran during the copy. */
+        /**
+         * Read the ends again, for the passes of key compaction that ran during the copy. A
+         * partition whose copy was complete before the cut may be left out.
+         */
         READ_PASSES,
         /** Take a new survey, and call {@link #check}. */
         CHECK
@@ -47,6 +53,8 @@ public final class Cut {
 
     private final Survey before;
     private final SortedMap<Long, PartitionEnd> ends = new TreeMap<>();
+    private final SortedSet<Long> copiedLate = new TreeSet<>();
+    private boolean confirmed;
     private Step step = Step.HOLD;
     private @Nullable Flaw flaw;
 
@@ -76,7 +84,8 @@ public final class Cut {
      * progress.
      */
     public void answered(long group, long term) {
-        if (!Objects.equals(before.terms().get(group), term)) {
+        // A newer control group serves only objects that the point lacks.
+        if (before.terms().getOrDefault(group, term) != term) {
             flaw = new Flaw.TermChanged(group);
         }
     }
@@ -89,8 +98,11 @@ public final class Cut {
                 group);
         if (step == Step.READ_ENDS) {
             ends.put(group, end);
-        } else if (end.passEnd() > end(group).settledEnd()) {
-            flaw = new Flaw.CompactedBeyond(group);
+        } else {
+            copiedLate.add(group);
+            if (end.passEnd() > end(group).settledEnd()) {
+                flaw = new Flaw.CompactedBeyond(group);
+            }
         }
         answered(group, end.term());
     }
@@ -105,14 +117,38 @@ public final class Cut {
         return flaw;
     }
 
+    /**
+     * Checks the progress and the ends. Later changes spoil the cut only in partitions that must
+     * still be copied.
+     */
+    public void confirm(Survey after) {
+        Invariant.check(step.compareTo(Step.RELEASE) > 0, "the hold is not released");
+        confirmed = true;
+        if (before.fits(after)) {
+            compareTerms(before.terms().keySet(), after);
+        } else {
+            flaw = new Flaw.SchemaChanged();
+        }
+    }
+
+    private void compareTerms(Set<Long> groups, Survey after) {
+        for (long group : groups) {
+            Long term = after.terms().get(group);
+            if (term == null) {
+                flaw = new Flaw.SchemaChanged();
+            } else {
+                answered(group, term);
+            }
+        }
+    }
+
     /** Returns null if the cut is consistent. */
     public @Nullable Flaw check(Survey after) {
         Invariant.check(step == Step.CHECK, "the cut is not complete");
-        if (after.schemaVersion() != before.schemaVersion()
-                || after.terms().size() != before.terms().size()) {
-            return new Flaw.SchemaChanged();
+        if (!confirmed) {
+            confirm(after);
         }
-        after.terms().forEach(this::answered);
+        compareTerms(copiedLate, after);
         return flaw;
     }
 }

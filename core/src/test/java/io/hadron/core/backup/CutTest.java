@@ -7,13 +7,19 @@ import io.hadron.core.consumer.OffsetRanges;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class CutTest {
     private static final Survey BEFORE = survey(1, 5);
 
-    private static Survey survey(long schema, long term) {
-        return new Survey(schema, new TreeMap<>(Map.of(7L, term)));
+    private static Survey survey(long revision, long term) {
+        return survey(Map.of(7L, term), Map.of(1L, revision), 1L);
+    }
+
+    private static Survey survey(Map<Long, Long> terms, Map<Long, Long> revisions, Long... shared) {
+        return new Survey(
+                new TreeMap<>(terms), new TreeMap<>(revisions), new TreeSet<>(List.of(shared)));
     }
 
     /** The log ends at 100 at the cut, and at 200 after the copy. */
@@ -48,10 +54,26 @@ class CutTest {
 
     @Test
     void aNewSchemaOrControllerSpoilsTheCut() {
-        Survey grown = new Survey(1, new TreeMap<>(Map.of(7L, 5L, 8L, 1L)));
-        for (Survey after : List.of(survey(2, 5), grown)) {
+        Survey grown = survey(Map.of(7L, 5L, 8L, 1L), Map.of(1L, 1L, 2L, 1L), 1L, 2L);
+        for (Survey after : List.of(survey(2, 5), grown, survey(Map.of(), Map.of()))) {
             assertThat(cut(5, OffsetRanges.empty(), 0).check(after))
                     .isEqualTo(new Cut.Flaw.SchemaChanged());
         }
+    }
+
+    @Test
+    void aNewGroupOrJobLeavesTheCutWhole() {
+        Cut cut = cut(5, OffsetRanges.empty(), 0);
+        cut.answered(8, 1);
+        assertThat(cut.check(survey(Map.of(7L, 5L, 8L, 1L), Map.of(1L, 1L, 2L, 1L), 1L))).isNull();
+    }
+
+    @Test
+    void aConfirmedCutNeedsOnlyTheLeadersOfItsLateCopies() {
+        Cut cut = cut(5, OffsetRanges.empty(), 0);
+        cut.confirm(BEFORE);
+        assertThat(cut.check(survey(2, 5))).isNull();
+        assertThat(cut.check(survey(1, 6))).isEqualTo(new Cut.Flaw.TermChanged(7));
+        assertThat(cut.check(survey(Map.of(), Map.of()))).isEqualTo(new Cut.Flaw.SchemaChanged());
     }
 }

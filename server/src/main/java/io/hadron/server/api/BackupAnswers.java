@@ -13,6 +13,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
@@ -31,6 +32,7 @@ import io.hadron.proto.wire.SurveyResponse;
 import io.hadron.proto.wire.SurveyedTerm;
 import io.hadron.server.api.access.Guard;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -64,14 +66,23 @@ record BackupAnswers(PartitionLookup lookup, FreshMetadata fresh, ClusterAnswers
                         .setClusterId(String.valueOf(view.clusterId()))
                         .setSchemaVersion(view.schemaVersion())
                         .setMetadata(cluster.metadata(view, named.build(), _ -> false));
-        for (ControlGroup group :
-                Survey.groups(view, streams.stream().map(SchemaObject::id).toList())) {
-            response.addTerms(term(view, group));
+        List<ObjectId> ids = streams.stream().map(SchemaObject::id).toList();
+        for (ControlGroup group : Survey.groups(view, ids)) {
+            response.addTerms(term(view, group, request.getForCheck()));
+        }
+        Survey survey = Survey.of(view, ids);
+        response.setNextId(view.nextId())
+                .putAllRevisions(survey.revisions())
+                .addAllSharedStreams(survey.sharedStreams());
+        if (request.getStreamsCount() == 0) {
+            view.work()
+                    .forEach(work ->
+                            response.putRevisions(work.id().value(), work.meta().revision()));
         }
         if (request.getDocuments()) {
             addPage(
                     SchemaAnswers.get(view, ALL_DOCUMENTS, guard),
-                    request.getFirstDocument(),
+                    request.getAfterDocument(),
                     response);
         }
         return response.build();
@@ -100,10 +111,11 @@ record BackupAnswers(PartitionLookup lookup, FreshMetadata fresh, ClusterAnswers
         return streams;
     }
 
-    private static SurveyedTerm term(MetadataView view, ControlGroup group) throws RequestFailure {
+    private static SurveyedTerm term(MetadataView view, ControlGroup group, boolean forCheck)
+            throws RequestFailure {
         QualifiedName stream = Objects.requireNonNull(view.stream(group.stream())).name();
         var leader = view.node(group.leader());
-        if (!group.isEstablished() || leader == null || !leader.isUp()) {
+        if (!forCheck && (!group.isEstablished() || leader == null || !leader.isUp())) {
             throw new RequestFailure(
                     ErrorCode.UNAVAILABLE, stream + "/" + group.partition() + " has no leader now");
         }
@@ -115,12 +127,12 @@ record BackupAnswers(PartitionLookup lookup, FreshMetadata fresh, ClusterAnswers
                 .build();
     }
 
-    private static void addPage(GetResponse all, int first, SurveyResponse.Builder response) {
-        // Built-in roles have no id.
+    private static void addPage(GetResponse all, long after, SurveyResponse.Builder response) {
+        // Built-in roles have the id 0.
         Iterator<ObjectInfo> documents =
                 all.getObjectsList().stream()
-                        .filter(object -> object.getId() != 0)
-                        .skip(Integer.toUnsignedLong(first))
+                        .filter(object -> object.getId() > after)
+                        .sorted(Comparator.comparingLong(ObjectInfo::getId))
                         .iterator();
         for (int bytes = 0; bytes < PAGE_BYTES && documents.hasNext(); ) {
             ObjectInfo document = documents.next();

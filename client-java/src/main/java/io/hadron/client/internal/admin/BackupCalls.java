@@ -52,8 +52,8 @@ public final class BackupCalls {
     }
 
     /**
-     * Waits until all control groups of the backup have leaders. The documents may be newer than
-     * the survey's schema version.
+     * Waits until all control groups of the backup have leaders. Documents of objects that are
+     * created between two pages are left out.
      *
      * @param streams empty = all
      */
@@ -62,14 +62,24 @@ public final class BackupCalls {
                 SurveyRequest.newBuilder().addAllStreams(streams).setDocuments(withDocuments);
         SurveyResponse first = page(request.build());
         List<ObjectInfo> documents = new ArrayList<>();
-        for (SurveyResponse page = first;
-                ;
-                page = page(request.setFirstDocument(documents.size()).build())) {
-            page.getDocumentsList().forEach(document -> documents.add(FromWire.object(document)));
+        for (SurveyResponse page = first; ; page = page(request.setForCheck(true).build())) {
+            for (var document : page.getDocumentsList()) {
+                request.setAfterDocument(document.getId());
+                if (document.getId() < first.getNextId()) {
+                    documents.add(FromWire.object(document));
+                }
+            }
             if (!page.getMoreDocuments()) {
                 return BackupSurvey.of(first, documents);
             }
         }
+    }
+
+    /** Returns a survey without documents, and waits for no leader. */
+    public BackupSurvey surveyForCheck(List<String> streams) {
+        SurveyRequest request =
+                SurveyRequest.newBuilder().addAllStreams(streams).setForCheck(true).build();
+        return BackupSurvey.of(page(request), List.of());
     }
 
     private SurveyResponse page(SurveyRequest request) {

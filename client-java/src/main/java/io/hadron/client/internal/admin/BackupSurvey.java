@@ -19,7 +19,7 @@ import java.util.Objects;
  */
 public record BackupSurvey(
         String cluster,
-        long schemaVersion,
+        Schema schema,
         List<ChosenStream> streams,
         Map<Long, Leader> leaders,
         List<Long> controllers,
@@ -30,6 +30,13 @@ public record BackupSurvey(
      * @param groups the control group of each partition
      */
     public record ChosenStream(String name, long id, int maxRecordBytes, List<Long> groups) {}
+
+    /**
+     * The objects that a cut depends on, by id.
+     *
+     * @param sharedStreams the streams that have no owner
+     */
+    public record Schema(long version, Map<Long, Long> revisions, List<Long> sharedStreams) {}
 
     public record Leader(String node, long term) {}
 
@@ -46,7 +53,10 @@ public record BackupSurvey(
                 response.getMetadata().getStreamsList().stream().map(BackupSurvey::stream).toList();
         return new BackupSurvey(
                 response.getClusterId(),
-                response.getSchemaVersion(),
+                new Schema(
+                        response.getSchemaVersion(),
+                        response.getRevisionsMap(),
+                        response.getSharedStreamsList()),
                 streams,
                 leaders,
                 controllers,

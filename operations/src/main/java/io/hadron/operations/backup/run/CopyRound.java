@@ -14,6 +14,7 @@ import io.hadron.proto.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -31,6 +32,14 @@ final class CopyRound {
     private static final int ALL_WINDOWS_BYTES = 32 << 20;
     private static final int LARGEST_WINDOW_BYTES = 16 << 20;
 
+    /**
+     * The outcome of a round.
+     *
+     * @param read the control groups of the partitions that had to be read
+     * @param deleted whether one of them was deleted before its end
+     */
+    record Result(List<Long> read, boolean deleted) {}
+
     private final Call call;
     private final Copies source;
     private final PointWriter writer;
@@ -42,7 +51,7 @@ final class CopyRound {
     /** The windows bound the bytes in this queue. */
     private final BlockingQueue<Runnable> news = new LinkedBlockingQueue<>();
 
-    private boolean complete = true;
+    private boolean deleted;
 
     CopyRound(
             Call call,
@@ -79,8 +88,9 @@ final class CopyRound {
         copy.restart(why);
     }
 
-    /** Returns false if a stream was deleted meanwhile. */
-    boolean run() throws InterruptedException {
+    /** Copies all partitions, except those that are deleted meanwhile. */
+    Result run() throws InterruptedException {
+        List<Long> read = waiting.stream().map(reading -> reading.copy.group()).toList();
         try {
             while (!waiting.isEmpty() || !readers.isEmpty()) {
                 while (!waiting.isEmpty() && readers.size() < MOST_READERS) {
@@ -92,7 +102,7 @@ final class CopyRound {
                 }
                 next.run();
             }
-            return complete;
+            return new Result(read, deleted);
         } finally {
             readers.values().forEach(CopyReader::close);
         }
@@ -182,7 +192,7 @@ final class CopyRound {
                 if (why.code() == ErrorCode.COPY_DIVERGED || why.code() == ErrorCode.COPY_STALE) {
                     again(why.fault().message());
                 } else if (why instanceof HadronException.NotFound) {
-                    complete = false;
+                    deleted = true;
                     close();
                 } else {
                     throw why;

@@ -9,10 +9,12 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.SavedStream;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +23,22 @@ import org.jspecify.annotations.Nullable;
  * attempt.
  */
 final class CutAttempt {
+    static final String SCHEMA_CHANGED = "an object was created, changed or deleted";
+
     private final SourceCluster source;
     private final PointCopy records;
     private final BackupSurvey survey;
     private final PointProgress progress;
     private final Cut cut;
     private final long holder = ThreadLocalRandom.current().nextLong();
-    private Map<Long, PartitionEnd> ends = Map.of();
+    private final Map<Long, PartitionEnd> ends = new HashMap<>();
+    private List<Long> copiedLate = List.of();
     private boolean holding;
 
-    CutAttempt(SourceCluster source, PointCopy records) {
+    CutAttempt(SourceCluster source, BackupSurvey survey, PointCopy records) {
         this.source = source;
         this.records = records;
-        this.survey = source.survey(true);
+        this.survey = survey;
         this.progress = new PointProgress(source.call(), survey);
         this.cut = new Cut(terms(survey));
     }
@@ -41,7 +46,10 @@ final class CutAttempt {
     private static Survey terms(BackupSurvey survey) {
         SortedMap<Long, Long> terms = new TreeMap<>();
         survey.leaders().forEach((group, leader) -> terms.put(group, leader.term()));
-        return new Survey(survey.schemaVersion(), terms);
+        return new Survey(
+                terms,
+                new TreeMap<>(survey.schema().revisions()),
+                new TreeSet<>(survey.schema().sharedStreams()));
     }
 
     Contents run() throws InterruptedException {
@@ -69,22 +77,31 @@ final class CutAttempt {
             }
             case READ_PROGRESS ->
                     progress.read().forEach(answer -> cut.answered(answer.group(), answer.term()));
-            case READ_ENDS, READ_PASSES -> {
-                ends = source.ends(survey);
-                ends.forEach(cut::ended);
-            }
+            case READ_ENDS -> ended(source.ends(survey));
             case RELEASE -> {
                 holding = false;
                 source.calls().release(survey, holder).forEach(cut::answered);
             }
-            case COPY -> {
-                if (!records.copy(survey, ends, PartitionEnd::end)) {
-                    refuse(new Cut.Flaw.SchemaChanged());
-                }
-            }
-            case CHECK -> refuse(cut.check(terms(source.survey(false))));
+            case COPY -> copyRest();
+            case READ_PASSES -> ended(source.ends(survey, copiedLate));
+            case CHECK -> refuse(cut.check(terms(source.surveyForCheck())));
         }
         return step != Cut.Step.CHECK;
+    }
+
+    private void ended(Map<Long, PartitionEnd> answers) {
+        ends.putAll(answers);
+        answers.forEach(cut::ended);
+    }
+
+    private void copyRest() throws InterruptedException {
+        cut.confirm(terms(source.surveyForCheck()));
+        refuse(cut.flaw());
+        CopyRound.Result result = records.copy(survey, ends, PartitionEnd::end);
+        copiedLate = result.read();
+        if (result.deleted()) {
+            refuse(new Cut.Flaw.SchemaChanged());
+        }
     }
 
     private void releaseAfter(RuntimeException failure) {
@@ -105,7 +122,7 @@ final class CutAttempt {
             case Cut.Flaw.SchemaChanged() ->
                     new OperationFailure(
                             FailureKind.UNAVAILABLE,
-                            "an object was created, changed or deleted",
+                            SCHEMA_CHANGED,
                             "repeat the command when the documents rest for a few seconds");
             case Cut.Flaw.TermChanged(long group) -> spoiled(name(group) + " has got a new leader");
             case Cut.Flaw.CompactedBeyond(long group) ->

@@ -5,34 +5,66 @@ import io.hadron.client.internal.admin.BackupSurvey;
 import io.hadron.core.backup.CommitHold;
 import io.hadron.core.backup.Cut;
 import io.hadron.core.backup.PartitionEnd;
+import io.hadron.operations.Deadline;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.inspect.StatusLines;
+import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /** Copies up to the present, and repeats the cut until it is consistent. */
-record CutSearch(SourceCluster source, PointCopy records, InstantSource clock, StatusLines status) {
+final class CutSearch {
+    private static final long NO_SURVEY = -1;
     private static final int MOST_ROUNDS = 10;
     private static final Duration SHORT_ROUND = Duration.ofSeconds(1);
 
     /** The pause doubles, so the last one outlasts any other backup's hold. */
     private static final long FIRST_PAUSE_MS = CommitHold.LONGEST_MS / 4;
 
+    /** A schema that changes all the time has only brief rests, which need many attempts. */
+    private static final Duration SCHEMA_PATIENCE = Duration.ofMinutes(1);
+
     record Found(Instant time, Contents contents) {}
 
+    private final SourceCluster source;
+    private final PointCopy records;
+    private final InstantSource clock;
+    private final StatusLines status;
+    private final Set<String> told = new HashSet<>();
+    private @Nullable Deadline patience;
+    private long schemaVersion;
+    private int failures;
+    private boolean rehearsed;
+    private boolean caughtUp;
+
+    CutSearch(SourceCluster source, PointCopy records, InstantSource clock, StatusLines status) {
+        this.source = source;
+        this.records = records;
+        this.clock = clock;
+        this.status = status;
+    }
+
     Found run() throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            OperationFailure failure;
+        while (true) {
             try {
-                catchUp();
-                status.step("Finding a consistent cut");
+                if (!caughtUp) {
+                    catchUp();
+                    caughtUp = true;
+                    if (failures == 0) {
+                        patience = null; // the first copy may have taken hours
+                    }
+                    status.step("Finding a consistent cut");
+                }
                 Instant time = clock.instant();
-                return new Found(time, new CutAttempt(source, records).run());
+                return new Found(time, new CutAttempt(source, survey(true), records).run());
             } catch (HadronException e) {
                 // A stream or group that is deleted during the cut gives NotFound.
                 if (!e.retryable()
@@ -40,33 +72,70 @@ record CutSearch(SourceCluster source, PointCopy records, InstantSource clock, S
                         && !(e instanceof HadronException.NotFound)) {
                     throw e;
                 }
-                failure = CutAttempt.spoiled(e.fault().message());
+                // An expired hold has delayed the commits, and so always counts.
+                pause(CutAttempt.spoiled(e.fault().message()), e.code() == ErrorCode.TIMEOUT);
             } catch (OperationFailure e) {
                 if (e.kind() != FailureKind.UNAVAILABLE) {
                     throw e;
                 }
-                failure = e;
+                pause(e, !e.text().equals(CutAttempt.SCHEMA_CHANGED));
             }
-            if (attempt == Cut.ATTEMPTS) {
-                throw new OperationFailure(
-                        FailureKind.UNAVAILABLE,
-                        "no point was made in " + attempt + " attempts: " + failure.text(),
-                        failure.advice(),
-                        failure);
-            }
-            source.call().say("The cut is repeated: " + failure.text() + ".");
-            long pauseMs = FIRST_PAUSE_MS << (attempt - 1);
-            Thread.sleep(pauseMs + ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS));
         }
     }
 
-    /** Keeps the rest after the cut short, since any change during its copy spoils the cut. */
+    private BackupSurvey survey(boolean withDocuments) {
+        schemaVersion = NO_SURVEY;
+        BackupSurvey survey = source.survey(withDocuments);
+        schemaVersion = survey.schema().version();
+        return survey;
+    }
+
+    private void pause(OperationFailure failure, boolean counts) throws InterruptedException {
+        long pauseMs = ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS);
+        String why = CutAttempt.SCHEMA_CHANGED;
+        if (counts || !isExcusedBySchema()) {
+            if (++failures == Cut.ATTEMPTS) {
+                throw new OperationFailure(
+                        FailureKind.UNAVAILABLE,
+                        "no point was made in " + failures + " attempts: " + failure.text(),
+                        failure.advice(),
+                        failure);
+            }
+            pauseMs += FIRST_PAUSE_MS << (failures - 1);
+            why = failure.text();
+            caughtUp = false;
+        }
+        if (told.add(why)) {
+            source.call().say("The cut is repeated: " + why + ".");
+        }
+        Thread.sleep(pauseMs);
+    }
+
+    private boolean isExcusedBySchema() {
+        try {
+            if (schemaVersion == NO_SURVEY
+                    || source.surveyForCheck().schema().version() == schemaVersion) {
+                return false;
+            }
+        } catch (HadronException _) {
+            return false; // the next attempt reports a lasting failure
+        }
+        if (patience == null) {
+            patience = Deadline.after(SCHEMA_PATIENCE);
+        }
+        return !patience.isOver();
+    }
+
+    /**
+     * Keeps the rest after the cut short, since a new leader or key compaction may spoil its copy.
+     */
     private void catchUp() throws InterruptedException {
         long lastNanos = Long.MAX_VALUE;
         for (int round = 0; round < MOST_ROUNDS; round++) {
             status.step("Waiting for the leaders of all partitions");
-            BackupSurvey survey = source.survey(false);
-            if (round == 0) {
+            BackupSurvey survey = survey(false);
+            if (!rehearsed) {
+                rehearsed = true;
                 // A missing right shows before the long copy, and no class is loaded during the
                 // hold.
                 new PointProgress(source.call(), survey).read();

@@ -73,12 +73,8 @@ final class PointCopy {
                 });
     }
 
-    /**
-     * Copies each partition that has an end.
-     *
-     * @return false if a stream was deleted meanwhile
-     */
-    boolean copy(
+    /** Copies each partition that has an end. */
+    CopyRound.Result copy(
             BackupSurvey survey, Map<Long, PartitionEnd> ends, ToLongFunction<PartitionEnd> until)
             throws InterruptedException {
         LongConsumer shown =

@@ -16,23 +16,27 @@ import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedProgress;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The progress of groups and pipelines in one cut, and the documents that it belongs to. */
 final class PointProgress {
     private final BackupSurvey survey;
     private final Supplier<ProgressReading> prepared;
+    private final Map<Long, String> namespaces = new HashMap<>();
     private List<ProgressRow> rows = List.of();
     private List<String> warnings = List.of();
 
     /** Connects to the leaders, so that commits wait only for the read itself. */
     PointProgress(Call call, BackupSurvey survey) {
         this.survey = survey;
+        for (ChosenStream stream : survey.streams()) {
+            namespaces.put(stream.id(), stream.name().substring(0, stream.name().indexOf('/')));
+        }
         this.prepared =
                 ProgressCalls.of(call.admin())
                         .prepare(survey.streams().stream().map(ChosenStream::name).toList());
@@ -51,7 +55,14 @@ final class PointProgress {
     }
 
     List<SavedProgress> saved() {
-        return rows.stream().map(PointProgress::saved).toList();
+        Set<ObjectRef> known =
+                survey.documents().stream().map(PointProgress::ref).collect(Collectors.toSet());
+        // A group or pipeline may be newer than the survey.
+        return rows.stream()
+                .filter(row ->
+                        row.owner() == ProgressRow.Owner.KAFKA_GROUP || known.contains(owner(row)))
+                .map(PointProgress::saved)
+                .toList();
     }
 
     private static SavedProgress saved(ProgressRow row) {
@@ -70,31 +81,30 @@ final class PointProgress {
     }
 
     List<SavedDocument> documents() {
-        Map<Long, String> namespaces = new HashMap<>();
-        survey.streams()
-                .forEach(stream ->
-                        namespaces.put(
-                                stream.id(),
-                                stream.name().substring(0, stream.name().indexOf('/'))));
-        Set<ObjectRef> paused = new HashSet<>();
-        for (ProgressRow row : rows) {
-            if (row.paused()) {
-                Kind kind = row.owner() == ProgressRow.Owner.PIPELINE ? Kind.PIPELINE : Kind.GROUP;
-                // A connector is paused through its groups.
-                paused.add(
-                        Owned.ownerOrSelf(
-                                new ObjectRef(
-                                        kind,
-                                        Objects.requireNonNull(namespaces.get(row.stream())),
-                                        row.name())));
-            }
-        }
+        Set<ObjectRef> paused =
+                rows.stream()
+                        .filter(ProgressRow::paused)
+                        .map(this::owner)
+                        .collect(Collectors.toSet());
         return survey.documents().stream()
                 .map(document -> {
                     ObjectRef ref = ref(document);
-                    return new SavedDocument(document.ref(), document.yaml(), paused.contains(ref));
+                    return new SavedDocument(
+                            document.ref(),
+                            document.yaml(),
+                            paused.contains(ref),
+                            document.branch(),
+                            document.branchRevision());
                 })
                 .toList();
+    }
+
+    /** The groups of a connector or job stand for their owner. */
+    private ObjectRef owner(ProgressRow row) {
+        Kind kind = row.owner() == ProgressRow.Owner.PIPELINE ? Kind.PIPELINE : Kind.GROUP;
+        return Owned.ownerOrSelf(
+                new ObjectRef(
+                        kind, Objects.requireNonNull(namespaces.get(row.stream())), row.name()));
     }
 
     private static ObjectRef ref(ObjectInfo document) {

@@ -26,7 +26,14 @@ record SourceCluster(Call call, BackupCalls calls, String id, List<String> selec
     }
 
     BackupSurvey survey(boolean withDocuments) {
-        BackupSurvey survey = calls.survey(selection, withDocuments);
+        return own(calls.survey(selection, withDocuments));
+    }
+
+    BackupSurvey surveyForCheck() {
+        return own(calls.surveyForCheck(selection));
+    }
+
+    private BackupSurvey own(BackupSurvey survey) {
         if (!survey.cluster().equals(id)) {
             throw new OperationFailure(
                     FailureKind.CONFLICT,
@@ -48,8 +55,14 @@ record SourceCluster(Call call, BackupCalls calls, String id, List<String> selec
                             .filter(stream -> holdsState(stream) == state)
                             .flatMap(stream -> stream.groups().stream())
                             .toList();
-            calls.ends(survey, groups).forEach((group, end) -> ends.put(group, end(end)));
+            ends.putAll(ends(survey, groups));
         }
+        return ends;
+    }
+
+    Map<Long, PartitionEnd> ends(BackupSurvey survey, List<Long> groups) {
+        Map<Long, PartitionEnd> ends = new HashMap<>();
+        calls.ends(survey, groups).forEach((group, end) -> ends.put(group, end(end)));
         return ends;
     }
 

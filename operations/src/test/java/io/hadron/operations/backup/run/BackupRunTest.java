@@ -12,13 +12,18 @@ import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.Transaction;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.internal.ClientRuntime;
 import io.hadron.client.internal.admin.BackupCalls;
 import io.hadron.client.internal.admin.BackupSurvey;
+import io.hadron.core.backup.PartitionEnd;
+import io.hadron.core.compaction.Marks;
+import io.hadron.core.consumer.OffsetRanges;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedProgress;
 import io.hadron.operations.backup.format.SavedStream;
@@ -89,24 +94,80 @@ class BackupRunTest {
     @Test
     void aRepeatedCutReplacesTheGapsOfTheSpoiledOne() throws Exception {
         BackupRig rig = new BackupRig(node.client, "spoiled", "");
+        BackupRig other = new BackupRig(node.client, "replaced", "");
+        rig.plan =
+                new BackupPlan(
+                        List.of("default/spoiled", "default/replaced"),
+                        BackupPlan.FULL_EVERY,
+                        null);
         rig.point();
         Transaction late = open(rig, "late");
+        Transaction lost = open(other, "lost");
         rig.publish("a");
-        // Nothing new precedes the intent, so the first pack begins after the cut.
         Manifest point =
-                rig.point(
-                        new WatchedStore(
-                                rig.store,
-                                file -> {
-                                    if (file.endsWith(".pack")) {
-                                        late.commit();
-                                        rig.define("partitions: 2");
-                                    }
-                                }));
+                pointWithChangeAfterTheCut(
+                        rig,
+                        () -> {
+                            late.commit();
+                            lost.rollback();
+                            rig.admin().delete(List.of(other.ref()), true);
+                            other.define("");
+                        });
         assertThat(rig.said)
                 .contains("The cut is repeated: an object was created, changed or deleted.");
         assertThat(rig.keys(point)).containsExactly("late", "a");
-        assertThat(rig.contents(point).streams().getFirst().partitions()).hasSize(2);
+    }
+
+    /** All new batches must follow an open intent, so that the first pack begins after the cut. */
+    private static Manifest pointWithChangeAfterTheCut(BackupRig rig, Runnable change)
+            throws InterruptedException {
+        return rig.point(
+                new WatchedStore(
+                        rig.store,
+                        file -> {
+                            if (file.endsWith(".pack")) {
+                                change.run();
+                            }
+                        }));
+    }
+
+    @Test
+    void aChangeOfTheSchemaAfterTheCutRepeatsNothing() throws Exception {
+        BackupRig rig = new BackupRig(node.client, "grown", "");
+        BackupRig idle = new BackupRig(node.client, "idle", "");
+        rig.point();
+        Transaction late = open(rig, "late");
+        rig.publish("a");
+        Manifest point =
+                pointWithChangeAfterTheCut(
+                        rig,
+                        () -> {
+                            late.commit();
+                            rig.define("partitions: 2");
+                            rig.admin().delete(List.of(idle.ref()), true);
+                        });
+        assertThat(rig.keys(point)).containsExactly("a");
+        assertThat(rig.contents(point).streams().getFirst().partitions()).hasSize(1);
+        assertThat(rig.keys(rig.point())).containsExactly("late", "a");
+    }
+
+    @Test
+    void batchesOfAFormerLeaderAreNotStored() {
+        BackupRig rig = new BackupRig(node.client, "deposed", "");
+        long end = rig.publish("a") + 1;
+        BackupSurvey survey = SourceCluster.of(rig, rig.plan.streams()).survey(false);
+        PartitionCopy copy = new PartitionCopy(survey.streams().getFirst(), 0);
+        long laterTerm = survey.leader(copy.group()).term() + 1;
+        try (PointWriter writer = new PointWriter(rig.store, survey.cluster(), 1, null)) {
+            CopyRound round =
+                    new CopyRound(rig, ClientRuntime.copies(rig.client), survey, writer, _ -> {});
+            round.add(
+                    copy,
+                    new PartitionEnd(laterTerm, 0, end, OffsetRanges.empty(), 0, Marks.NONE),
+                    end);
+            assertThatThrownBy(round::run).hasMessageContaining("a former leader");
+            assertThat(copy.settledEnd()).isZero();
+        }
     }
 
     @Test
