@@ -338,6 +338,9 @@ final class Redriving {
                 why.code() == ErrorCode.RECORD_TOO_LARGE
                         ? "; raise the stream's maxRecordSize, or choose another stream with --to"
                         : "";
+        if (why.code() == ErrorCode.READ_ONLY_MIRROR) {
+            advice = "; choose a local stream with --to";
+        }
         keep(letter, claim, why.fault().message() + advice);
     }
 
